@@ -6,7 +6,7 @@ use figure::{Cause, Headline, Reason, Tone, sentences};
 use i18n::tr;
 use machine::NodeId;
 use store_kit::cluster::param_groups::Pace;
-use store_kit::cluster::{ClusterAt, ClusterReport, EventKind, with_remark};
+use store_kit::cluster::{ClusterAt, ClusterReport, EventKind, StoreEvent, with_remark};
 
 /// A leader and its term.
 type Leader = (NodeId, u32);
@@ -34,13 +34,15 @@ fn leaders(report: &ClusterReport<'_>) -> [Vec<Leader>; 2] {
     let (mut elected, mut acting) = (Vec::new(), Vec::<Leader>::new());
     for event in report.record.events.iter().take_while(|it| it.at <= report.now) {
         match event.kind {
-            EventKind::BecameLeader(term) => {
+            EventKind::Noted(StoreEvent::BecameLeader(term)) => {
                 // Delayed votes can elect a leader after the leader of a later term.
                 for list in [&mut elected, &mut acting] {
                     list.insert(list.partition_point(|it| it.1 < term), (event.node, term));
                 }
             }
-            EventKind::Crashed | EventKind::SteppedDown | EventKind::Deposed(..) => {
+            EventKind::Crashed
+            | EventKind::Noted(StoreEvent::SteppedDown)
+            | EventKind::Noted(StoreEvent::Deposed(..)) => {
                 acting.retain(|it| it.0 != event.node);
             }
             _ => {}
@@ -188,7 +190,11 @@ fn election(report: &ClusterReport<'_>, (leader, term): Leader) -> String {
 fn minority(at: ClusterAt<'_, Cap>, node: NodeId) -> Option<Cause> {
     let (report, now) = (&at.report, at.report.now);
     let is_fixed = at.params.spare == 0
-        && !report.record.events.iter().any(|it| matches!(it.kind, EventKind::Admin(_)));
+        && !report
+            .record
+            .events
+            .iter()
+            .any(|it| matches!(it.kind, EventKind::Noted(StoreEvent::Admin(_))));
     let is_running = !report.record.outages(now).iter().any(|it| it.node == node && it.to == now);
     let votes = (report.servers() / 2 + 1) as u8;
     report

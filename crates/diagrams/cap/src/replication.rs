@@ -13,7 +13,7 @@ use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::Op;
 use scene::number::duration;
-use store_kit::cluster::{CONVERGED, ClusterAt, ClusterReport, EventKind};
+use store_kit::cluster::{CONVERGED, ClusterAt, ClusterReport, EventKind, StoreEvent};
 
 /// The cost of the acknowledged writes.
 #[derive(Clone, Copy)]
@@ -68,7 +68,9 @@ enum Finding {
 
 fn snapshot(report: &ClusterReport<'_>) -> Option<(Finding, Time)> {
     let mut past = report.record.events.iter().take_while(|it| it.at <= report.now);
-    past.find_map(|it| Some((Finding::Snapshot(it.node, it.kind.installed_snapshot()?), it.at)))
+    past.find_map(|it| {
+        Some((Finding::Snapshot(it.node, it.kind.note()?.installed_snapshot()?), it.at))
+    })
 }
 
 fn comparison(report: &ClusterReport<'_>) -> Option<(Finding, Time)> {
@@ -76,7 +78,7 @@ fn comparison(report: &ClusterReport<'_>) -> Option<(Finding, Time)> {
     let converged = converged.filter(|at| *at <= report.now)?;
     let mut events = report.record.events.iter().filter(|it| (healed..=converged).contains(&it.at));
     let pair = events.find_map(|event| match event.kind {
-        EventKind::Routine(notice) if notice.kind == CueKind::AntiEntropy => {
+        EventKind::Noted(StoreEvent::Routine(notice)) if notice.kind == CueKind::AntiEntropy => {
             Some([event.node, NodeId(notice.values[0] as u8)])
         }
         _ => None,

@@ -1,7 +1,7 @@
 //! The messages and events of one auxiliary run, in the same form for every kind of evidence.
 
 use super::params::EvidenceKind;
-use diagram_kit::message_log::{LoggedMessage, MessageLog};
+use diagram_kit::record::{LoggedMessage, MessageLog};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::detector::attestation::{self, Attestation, SUBJECT};

@@ -10,7 +10,7 @@ use consistency::analysis::evidence::Ledger;
 use machine::{NodeId, Time};
 use protocols::store::client::Op;
 use std::collections::BTreeSet;
-use store_kit::cluster::{ClientOperation, ClusterReport, EventKind, Record};
+use store_kit::cluster::{ClientOperation, ClusterReport, EventKind, Record, StoreEvent};
 
 /// The reason why no late action could occur. Each `usize` is the index of a futile request.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -81,7 +81,7 @@ struct Ended<'a> {
 /// counts, because a request whose client has given up may still be on its way.
 fn handled_requests(record: &Record) -> BTreeSet<(NodeId, u32)> {
     let fenced = record.events.iter().filter_map(|event| match event.kind {
-        EventKind::Fenced(_, id) => Some((id.client, id.number)),
+        EventKind::Noted(StoreEvent::Fenced(_, id)) => Some((id.client, id.number)),
         _ => None,
     });
     let reasons = record.reasons_during(Time::ZERO, Time::MAX).iter();

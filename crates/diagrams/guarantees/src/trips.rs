@@ -114,7 +114,7 @@ pub fn emitters(
     let mut collect = |note: fn(u8) -> Note, source| {
         for service in 0..graph.standalone.len() as u8 {
             let kind = Services::event_kind(&note(service));
-            if events.iter().any(|it| it.node == replica && Some(&it.kind) == kind.as_ref()) {
+            if events.iter().any(|it| it.node == replica && it.kind.note() == kind.as_ref()) {
                 emitters.push((service, source));
             }
         }
@@ -157,7 +157,7 @@ pub fn is_initial_newest(report: &ClusterReport<'_>) -> bool {
 /// Returns the time at which a failed request met a service that was down or rejected its
 /// credential, if that is its recorded circumstance.
 pub fn service_failure(report: &ClusterReport<'_>, request: &ClientOperation) -> Option<Time> {
-    let failure = report.record.failure(request.id, request.ended?)?;
+    let (_, failure) = report.record.request(request, request.ended?).blamed()?;
     matches!(
         failure.circumstance,
         Circumstance::Obstacle(Obstacle::ServiceDown | Obstacle::CredentialExpired, _)

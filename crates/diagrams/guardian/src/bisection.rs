@@ -13,7 +13,7 @@ use machine::{NodeId, Time};
 use protocols::store::client::Note;
 use protocols::store::raft::{self, AdminNote};
 use sim::{InFlightMessage, Input, NodeNames, SimEvent};
-use store_kit::cluster::{self, EventKind, text};
+use store_kit::cluster::{self, EventKind, StoreEvent, text};
 
 /// The state of a bisection.
 #[derive(Default)]
@@ -64,7 +64,7 @@ impl Bisection {
                     description = Some(text::describe_event(
                         guarded.names(),
                         *node,
-                        &EventKind::Admin(*note),
+                        &EventKind::Noted(StoreEvent::Admin(*note)),
                     ));
                 }
                 _ => _ = description.get_or_insert_with(|| describe_event(guarded.names(), event)),

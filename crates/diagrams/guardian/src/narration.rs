@@ -22,7 +22,7 @@ use protocols::store::client::{Op, Outcome};
 use protocols::store::reason::Reason::NeedsVotes;
 use scene::Target;
 use store_kit::cluster::text::{assignment, stale_read};
-use store_kit::cluster::{ClientOperation, ClusterReport, EventKind, Narrator, Run};
+use store_kit::cluster::{ClientOperation, ClusterReport, EventKind, Narrator, Run, StoreEvent};
 use store_kit::request_cues;
 
 /// The largest number of requests in an episode that shows the messages of each between the
@@ -106,8 +106,9 @@ impl<'a> NarratedRun<'a> {
         let mut cues = self.narrator.faults();
         cues.extend(self.narrator.notes());
         let events = self.report.record.events.iter();
-        let mut victories =
-            events.filter(|event| matches!(event.kind, EventKind::BecameLeader(_))).enumerate();
+        let mut victories = events
+            .filter(|event| matches!(event.kind, EventKind::Noted(StoreEvent::BecameLeader(_))))
+            .enumerate();
         // Candidacies are left out, because two runs have too many.
         for cue in
             self.narrator.elections().into_iter().filter(|cue| cue.kind != CueKind::Candidacy)
@@ -155,7 +156,7 @@ impl<'a> NarratedRun<'a> {
         let is_minority = |count: usize| 2 * count <= report.servers();
         let has_changed_members = || {
             let mut events = report.record.events.iter();
-            events.any(|event| matches!(event.kind, EventKind::Admin(_)))
+            events.any(|event| matches!(event.kind, EventKind::Noted(StoreEvent::Admin(_))))
         };
         if votes.is_some_and(is_minority)
             && is_minority(report.side_of(winner, cue.at).len())

@@ -14,7 +14,7 @@ use protocols::store::raft::invariants::{
     ELECTION_SAFETY, LEADER_APPEND_ONLY, LEADER_COMPLETENESS, LOG_MATCHING, STATE_MACHINE_SAFETY,
 };
 use protocols::store::register::invariants::NOTHING_FORGED;
-use store_kit::cluster::{ClusterReport, EventKind};
+use store_kit::cluster::{ClusterReport, EventKind, StoreEvent};
 
 /// A threat or an invariant as a short label and as a sentence. Both are the keys of messages.
 pub type Wording = [&'static str; 2];
@@ -124,7 +124,13 @@ pub fn is_split(verdict: &Verdict) -> bool {
 pub fn wrong_leader(verdict: &Verdict, report: &ClusterReport<'_>) -> Option<NodeId> {
     let at = verdict.since.filter(|_| is_split(verdict) || verdict.id == LEADER_COMPLETENESS.id)?;
     let mut events = report.record.events.iter();
-    Some(events.rfind(|it| it.at == at && matches!(it.kind, EventKind::BecameLeader(_)))?.node)
+    Some(
+        events
+            .rfind(|it| {
+                it.at == at && matches!(it.kind, EventKind::Noted(StoreEvent::BecameLeader(_)))
+            })?
+            .node,
+    )
 }
 
 /// Returns true if a verdict is about the logs, which the main picture does not show.

@@ -5,7 +5,7 @@
 
 use super::diagram::{Store, StoreMsg};
 use consistency::{OpStatus, RegisterOp};
-use diagram_kit::message_log::{LoggedMessage, MessageLog};
+use diagram_kit::record::{LoggedMessage, MessageLog};
 use machine::{Machine, NodeId, Time};
 use protocols::store::client::{
     ClientNote, Key, Note, Op, OpId, Outcome, Pace, Value, WireMessage,

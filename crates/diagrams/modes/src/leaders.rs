@@ -3,7 +3,7 @@
 use figure::{Cue, CueKind};
 use machine::{NodeId, Time};
 use protocols::store::raft::AdminNote;
-use store_kit::cluster::{ClusterReport, EventKind, Narrator};
+use store_kit::cluster::{ClusterReport, EventKind, Narrator, StoreEvent};
 
 /// The period in which one replica is the newest leader.
 #[derive(Clone, Copy)]
@@ -23,18 +23,22 @@ pub fn tenures(report: &ClusterReport<'_>) -> Vec<Tenure> {
     for event in report.record.events.iter().take_while(|it| it.at <= report.now) {
         let (at, node) = (event.at, event.node);
         match (&event.kind, all.last_mut().filter(|it| it.end.is_none())) {
-            (&EventKind::BecameLeader(term), current) => {
+            (&EventKind::Noted(StoreEvent::BecameLeader(term)), current) => {
                 if let Some(current) = current {
                     current.end = Some(at);
                 }
                 all.push(Tenure { leader: node, term, start: at, end: None, transfer: None });
             }
             (kind, Some(current)) if current.leader == node => match kind {
-                EventKind::Admin(AdminNote::Started(it)) => {
+                EventKind::Noted(StoreEvent::Admin(AdminNote::Started(it))) => {
                     current.transfer = Some((it.server, at));
                 }
-                EventKind::Admin(AdminNote::TransferAborted(_)) => current.transfer = None,
-                EventKind::Crashed | EventKind::SteppedDown | EventKind::Deposed(..) => {
+                EventKind::Noted(StoreEvent::Admin(AdminNote::TransferAborted(_))) => {
+                    current.transfer = None
+                }
+                EventKind::Crashed
+                | EventKind::Noted(StoreEvent::SteppedDown)
+                | EventKind::Noted(StoreEvent::Deposed(..)) => {
                     current.end = Some(at);
                 }
                 _ => {}

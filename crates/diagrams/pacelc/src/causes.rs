@@ -12,7 +12,7 @@ use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::elected::{ReadData, Reader};
 use protocols::store::reason::{Reason, Source};
-use store_kit::cluster::{ClientOperation, ClusterReport, EventKind, ids, text};
+use store_kit::cluster::{ClientOperation, ClusterReport, EventKind, StoreEvent, ids, text};
 use store_kit::setups::{ProductStore, Setup};
 
 /// The replicas that a read needed for its value.
@@ -170,11 +170,13 @@ impl Causes<'_> {
     fn failover_before(self, at: Time) -> Option<(Time, NodeId)> {
         let events = &self.report.record.events;
         let past = &events[..events.partition_point(|it| it.at <= at)];
-        let index =
-            past.iter().rposition(|it| it.kind.notable_kind() == Some(CueKind::NewMaster))?;
+        let index = past.iter().rposition(|it| {
+            it.kind.note().and_then(|it| it.notable_kind()) == Some(CueKind::NewMaster)
+        })?;
         let (promotion, later) = (&past[index], &past[index..]);
-        let is_truncated =
-            later.iter().any(|it| it.at == at && matches!(it.kind, EventKind::Truncated(_)));
+        let is_truncated = later
+            .iter()
+            .any(|it| it.at == at && matches!(it.kind, EventKind::Noted(StoreEvent::Truncated(_))));
         let has_crashed =
             later.iter().any(|it| it.node == promotion.node && it.kind == EventKind::Crashed);
         (is_truncated && !has_crashed).then_some((promotion.at, promotion.node))

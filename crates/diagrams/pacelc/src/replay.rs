@@ -54,7 +54,7 @@ impl Exchange {
         let ends = messages.iter().filter_map(|it| it.ended);
         let end = ends.fold(request.ended.unwrap_or(Time::MAX), Time::max);
         messages.retain(is_drawn);
-        let home = record.receiver(request.id, request.invoked)?;
+        let home = record.request(request, request.invoked).attempts().next()?.server;
         Some(Self { request: request.clone(), due, home, messages, end })
     }
 

@@ -85,7 +85,7 @@ impl Phases {
                 Op::Read(_) if op.stale.is_some() => Outcome::StaleRead,
                 Op::Read(_) => Outcome::FreshRead,
             };
-            let circumstance = record.failure(op.id, ended).map(|it| it.circumstance);
+            let circumstance = record.request(op, ended).blamed().map(|(_, it)| it.circumstance);
             let is_unlucky =
                 matches!(circumstance, Some(Circumstance::Lost(_, LossReason::Random)));
             let latency = if is_unlucky { Time::ZERO } else { ended - op.invoked };

@@ -7,7 +7,7 @@
 //! - [`lanes`] lays out lanes over a time axis, on which [`lanes_view`] draws messages.
 //! - [`cast`] paints the nodes, clients, messages and partitions of every picture.
 //! - [`network`] draws a whole network at one time, and [`summary`] has the parts of a summary.
-//! - [`message_log`] records the messages of a run with their causes.
+//! - [`record`] holds the messages, the faults and the requests of a run.
 //! - [`parts`] has common legend symbols, menu entries and text.
 //! - [`bars`] draws periods of time as bars, and [`state_diagram`] draws states with moving tokens.
 //! - [`plot`] draws the axes and direct labels of a large chart.
@@ -32,11 +32,11 @@ pub mod item_results;
 pub mod lanes;
 pub mod lanes_view;
 pub mod message_interventions;
-pub mod message_log;
 pub mod network;
 pub mod outcomes;
 pub mod parts;
 pub mod plot;
+pub mod record;
 pub mod remarks;
 pub mod sketch;
 pub mod state_diagram;

@@ -65,7 +65,7 @@ pub use finding::{StoreFinding, fits_caption, with_remark};
 pub use legend::LEGEND;
 pub use narration::Narrator;
 pub use record::{Circumstance, LoggedMessage, Outage, Record, RecordWriter};
-pub use record::{EventKind, HISTORY_MAX};
+pub use record::{EventKind, Failure, HISTORY_MAX, Request, StoreEvent};
 pub use report::{CONVERGED, ClusterReport};
 pub use search::ViolationSearch;
 pub use sketch::payload::Kind as Purpose;

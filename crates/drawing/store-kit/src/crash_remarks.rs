@@ -20,7 +20,7 @@ pub fn crashed_by(report: &ClusterReport<'_>, at: Time) -> Option<String> {
 /// Returns the remark for an answered request, if an earlier attempt failed for lack of crashed
 /// replicas. It names only those replicas.
 pub fn delay(report: &ClusterReport<'_>, request: &ClientOperation) -> Option<String> {
-    let failure = report.record.failed_attempt(request.id)?;
+    let (_, failure) = report.request(request).failures().next_back()?;
     let down = match failure.circumstance {
         Circumstance::Crashed => NodeSet::from_iter([failure.node]),
         Circumstance::Lost(hop, LossReason::Down) => NodeSet::from_iter([hop.to]),

@@ -11,7 +11,7 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::Op;
 use sim::LossReason;
 use store_kit::cluster::text::assignment;
-use store_kit::cluster::{ClientOperation, EventKind, LoggedMessage, Purpose};
+use store_kit::cluster::{ClientOperation, EventKind, LoggedMessage, Purpose, StoreEvent};
 
 impl<'a> NarratedRun<'a> {
     /// Returns the key messages among `messages`. One that waits for a paused server does not move.
@@ -158,8 +158,12 @@ impl<'a> NarratedRun<'a> {
         let mut leaders = Vec::new();
         for event in self.report.record.events.iter().take_while(|event| event.at <= at) {
             match event.kind {
-                EventKind::BecameLeader(term) => leaders.push((term, event.node)),
-                EventKind::SteppedDown | EventKind::Deposed(..) | EventKind::Crashed => {
+                EventKind::Noted(StoreEvent::BecameLeader(term)) => {
+                    leaders.push((term, event.node))
+                }
+                EventKind::Noted(StoreEvent::SteppedDown)
+                | EventKind::Noted(StoreEvent::Deposed(..))
+                | EventKind::Crashed => {
                     leaders.retain(|(_, id)| *id != event.node);
                 }
                 _ => {}

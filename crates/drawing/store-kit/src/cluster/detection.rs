@@ -1,7 +1,7 @@
 //! Queries that compare the servers' view of failures with the actual state of the network.
 
 use super::analysis::connectivity_at;
-use super::record::EventKind;
+use super::record::{EventKind, StoreEvent};
 use super::report::ClusterReport;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
@@ -13,7 +13,9 @@ impl ClusterReport<'_> {
     pub fn mode_changes(&self) -> impl Iterator<Item = (Time, NodeId, Mode, NodeSet)> {
         let events = self.record.events.iter().take_while(|event| event.at <= self.now);
         events.filter_map(|event| match event.kind {
-            EventKind::ModeChanged(mode, heard) => Some((event.at, event.node, mode, heard)),
+            EventKind::Noted(StoreEvent::ModeChanged(mode, heard)) => {
+                Some((event.at, event.node, mode, heard))
+            }
             _ => None,
         })
     }
@@ -23,7 +25,7 @@ impl ClusterReport<'_> {
     pub fn service_mode_changes(&self) -> impl Iterator<Item = (Time, NodeId, u8, Mode)> {
         let events = self.record.events.iter().take_while(|event| event.at <= self.now);
         events.filter_map(|event| match event.kind {
-            EventKind::ServiceModeChanged(service, mode) => {
+            EventKind::Noted(StoreEvent::ServiceModeChanged(service, mode)) => {
                 Some((event.at, event.node, service, mode))
             }
             _ => None,
@@ -33,7 +35,8 @@ impl ClusterReport<'_> {
     /// Returns the number of calls up to `now` that had the given outcome.
     pub fn count_calls(&self, outcome: CallOutcome) -> u64 {
         let events = self.record.events.iter().take_while(|event| event.at <= self.now);
-        events.filter(|event| event.kind == EventKind::Called(outcome)).count() as u64
+        events.filter(|event| event.kind == EventKind::Noted(StoreEvent::Called(outcome))).count()
+            as u64
     }
 
     /// Returns the times up to `now` at which reachability changed, in order. A change is a
@@ -83,7 +86,7 @@ impl ClusterReport<'_> {
         let mut longest = None;
         for event in self.record.events.iter().take_while(|event| event.at <= self.now) {
             match event.kind {
-                EventKind::BecameLeader(_) => leader = Some(event.node),
+                EventKind::Noted(StoreEvent::BecameLeader(_)) => leader = Some(event.node),
                 EventKind::Crashed | EventKind::Paused if leader == Some(event.node) => {
                     let suspicion =
                         suspicions.iter().find(|(at, by)| *at > event.at && *by != event.node);

@@ -112,7 +112,7 @@ impl ViewInput<'_> {
     /// Returns the time at which a cache answered a client's latest request up to `now`, if one did.
     fn cache_hit_time(&self, client: NodeId, now: Time) -> Option<Time> {
         let read = latest_operation(self.analysis.operations(), client, now)?;
-        let origin = self.record.origin(read.id, read.ended?)?;
+        let origin = self.record.request(read, read.ended?).origin()?;
         (origin.source == Source::Cache).then_some(origin.at)
     }
 

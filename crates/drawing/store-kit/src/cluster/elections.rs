@@ -1,6 +1,6 @@
 //! Statistics of the leader elections in a run.
 
-use super::record::{EventKind, Record};
+use super::record::{EventKind, Record, StoreEvent};
 use machine::Time;
 
 /// The flags of a term.
@@ -34,11 +34,11 @@ impl Elections {
         let (mut leader, mut leader_crashed_at) = (None, None);
         for event in record.events.iter().take_while(|event| event.at <= now) {
             match event.kind {
-                EventKind::StartedElection(term) => {
+                EventKind::Noted(StoreEvent::StartedElection(term)) => {
                     statistics.candidacies += 1;
                     *term_flags(&mut terms, term) |= HAD_CANDIDATE;
                 }
-                EventKind::BecameLeader(term) => {
+                EventKind::Noted(StoreEvent::BecameLeader(term)) => {
                     statistics.won += 1;
                     *term_flags(&mut terms, term) |= HAD_LEADER;
                     leader = Some(event.node);
@@ -51,7 +51,10 @@ impl Elections {
                     leader = None;
                     leader_crashed_at = Some(event.at);
                 }
-                EventKind::SteppedDown | EventKind::Deposed(..) if leader == Some(event.node) => {
+                EventKind::Noted(StoreEvent::SteppedDown)
+                | EventKind::Noted(StoreEvent::Deposed(..))
+                    if leader == Some(event.node) =>
+                {
                     leader = None;
                 }
                 _ => {}
@@ -88,18 +91,18 @@ mod tests {
             kind: kind.clone(),
         };
         let mut record = Record::default();
-        record.events.extend(events.iter().map(event));
+        record.shared.events.extend(events.iter().map(event));
         record
     }
 
     #[test]
     fn a_split_vote_is_a_term_without_a_leader() {
         let run = record(&[
-            (100, 0, EventKind::StartedElection(1)),
-            (101, 1, EventKind::StartedElection(1)),
-            (300, 2, EventKind::StartedElection(2)),
-            (320, 2, EventKind::BecameLeader(2)),
-            (900, 4, EventKind::StartedElection(3)),
+            (100, 0, EventKind::Noted(StoreEvent::StartedElection(1))),
+            (101, 1, EventKind::Noted(StoreEvent::StartedElection(1))),
+            (300, 2, EventKind::Noted(StoreEvent::StartedElection(2))),
+            (320, 2, EventKind::Noted(StoreEvent::BecameLeader(2))),
+            (900, 4, EventKind::Noted(StoreEvent::StartedElection(3))),
         ]);
         let all = Elections::of(&run, Time::s(1));
         assert_eq!((all.candidacies, all.won, all.terms, all.failed_terms), (4, 1, 3, 1));
@@ -110,13 +113,13 @@ mod tests {
     #[test]
     fn leaderless_time_counts_only_leader_crashes() {
         let run = record(&[
-            (100, 0, EventKind::BecameLeader(1)),
+            (100, 0, EventKind::Noted(StoreEvent::BecameLeader(1))),
             (200, 1, EventKind::Crashed),
             (300, 0, EventKind::Crashed),
-            (550, 2, EventKind::BecameLeader(2)),
-            (600, 2, EventKind::SteppedDown),
+            (550, 2, EventKind::Noted(StoreEvent::BecameLeader(2))),
+            (600, 2, EventKind::Noted(StoreEvent::SteppedDown)),
             (700, 2, EventKind::Crashed),
-            (800, 1, EventKind::BecameLeader(3)),
+            (800, 1, EventKind::Noted(StoreEvent::BecameLeader(3))),
             (900, 1, EventKind::Crashed),
         ]);
         let all = Elections::of(&run, Time::s(1));

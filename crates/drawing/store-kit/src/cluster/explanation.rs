@@ -6,7 +6,7 @@
 use super::analysis::{ClientOperation, connectivity_at};
 use super::config::{Run, latency};
 use super::elections::Elections;
-use super::record::{Circumstance, EventKind, Failure};
+use super::record::{Circumstance, EventKind, Failure, StoreEvent};
 use super::report::ClusterReport;
 use super::store::ObservableStore;
 use figure::{Cure, Explanation, FactKind};
@@ -179,8 +179,9 @@ pub fn do_elections_fail(report: &ClusterReport<'_>) -> bool {
             && outages.iter().all(|it| !(it.from..it.to).contains(&at))
     };
     let events = report.record.events.iter().take_while(|event| event.at <= report.now);
-    let calm =
-        events.filter(|it| matches!(it.kind, EventKind::StartedElection(_)) && is_calm(it.at));
+    let calm = events.filter(|it| {
+        matches!(it.kind, EventKind::Noted(StoreEvent::StartedElection(_))) && is_calm(it.at)
+    });
     elections.failed_terms > elections.won && calm.count() as u64 > 2 * elections.won
 }
 

@@ -291,8 +291,9 @@ impl ClusterReport<'_> {
     /// Returns the time at which the messages around an event at `at` have arrived. It precedes
     /// the next request, response, fault, repair or new leader, and does not depend on `now`.
     pub fn settled_after(&self, at: Time) -> Time {
-        use super::record::EventKind::{
-            BecameLeader, ConnectivityChanged, Crashed, Paused, Released, Restarted, Resumed,
+        use super::record::StoreEvent::BecameLeader;
+        use diagram_kit::record::EventKind::{
+            ConnectivityChanged, Crashed, Noted, Paused, Released, Restarted, Resumed,
         };
         let latency = self.network.delays.iter().map(sim::Delay::typical).max();
         let settled = (at + latency.unwrap_or(Time::ZERO) * SETTLING_DELAYS).min(self.end);
@@ -301,7 +302,7 @@ impl ClusterReport<'_> {
             it.at > at
                 && matches!(
                     it.kind,
-                    BecameLeader(_)
+                    Noted(BecameLeader(_))
                         | ConnectivityChanged
                         | Crashed
                         | Paused

@@ -1,6 +1,6 @@
 //! The verdicts on a store's invariants. A verdict waits until the run has exercised its invariant.
 
-use super::record::EventKind;
+use super::record::{EventKind, StoreEvent};
 use super::report::{ClusterReport, NO_WRITE};
 use super::store::InvariantInfo;
 use diagram_kit::parts::text::{attributes, name};
@@ -82,10 +82,14 @@ impl ClusterReport<'_> {
     /// names the event that is missing otherwise.
     fn is_exercised(&self, id: &str) -> (bool, &'static str) {
         if self.is_raft() {
-            let elected = self.events().any(|(_, kind)| matches!(kind, EventKind::BecameLeader(_)));
+            let elected = self
+                .events()
+                .any(|(_, kind)| matches!(kind, EventKind::Noted(StoreEvent::BecameLeader(_))));
             (elected, tr!("No leader has been elected yet."))
         } else if id == "agreement" {
-            let decided = self.events().any(|(_, kind)| matches!(kind, EventKind::Decided(_)));
+            let decided = self
+                .events()
+                .any(|(_, kind)| matches!(kind, EventKind::Noted(StoreEvent::Decided(_))));
             (decided, tr!("No replica has decided yet."))
         } else if id == NOTHING_FORGED.id {
             match self.untested_forgery() {
@@ -129,7 +133,7 @@ impl ClusterReport<'_> {
         // The current leaders with their terms, in order of their latest election.
         let mut leaders: Vec<(NodeId, u32)> = Vec::new();
         for (node, kind) in self.events() {
-            if let EventKind::BecameLeader(term) = kind
+            if let EventKind::Noted(StoreEvent::BecameLeader(term)) = kind
                 && self.leaders.contains(node)
             {
                 leaders.retain(|(leader, _)| *leader != node);

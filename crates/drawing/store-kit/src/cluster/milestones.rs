@@ -1,7 +1,7 @@
 //! The events of a store's run for which the steps of a script wait.
 
 use super::config::{Run, latency};
-use super::record::EventKind;
+use super::record::{EventKind, StoreEvent};
 use super::store::ObservableStore;
 use consistency::analysis::evidence::ActionKind;
 use figure::{Milestone, MilestoneId, MilestoneResult};
@@ -31,7 +31,9 @@ pub fn milestones<S: ObservableStore>(run: &Run<S>, now: Time) -> Vec<Milestone>
     let (mut elections, mut resumes) = (0.., 0..);
     for event in &record.events {
         let id = match event.kind {
-            EventKind::BecameLeader(_) => elections.next().map(MilestoneId::Election),
+            EventKind::Noted(StoreEvent::BecameLeader(_)) => {
+                elections.next().map(MilestoneId::Election)
+            }
             EventKind::Resumed => resumes.next().map(MilestoneId::Resume),
             _ => None,
         };

@@ -10,7 +10,7 @@ mod repairs;
 use super::analysis::{ClientOperation, connectivity_at};
 use super::config::Run;
 use super::episode::Episode;
-use super::record::{EventKind, LoggedMessage, RecordedEvent};
+use super::record::{EventKind, LoggedMessage, RecordedEvent, StoreEvent};
 use super::report::ClusterReport;
 use super::store::{ObservableStore, SHOWN_KEY};
 use super::{ids, text};
@@ -77,7 +77,9 @@ impl<'a> Narrator<'a> {
         let cue =
             |text| Cue::new(CueKind::Introduction, Time::ZERO, text).about(self.all_servers());
         let mut events = self.report.record.events.iter();
-        match events.find(|event| matches!(event.kind, EventKind::BecameLeader(_))) {
+        match events
+            .find(|event| matches!(event.kind, EventKind::Noted(StoreEvent::BecameLeader(_))))
+        {
             Some(first) => cue(tr!("One replica starts without a leader."
                 | "{count} replicas start without a leader." % count))
             .until(first.at),
@@ -139,11 +141,19 @@ impl<'a> Narrator<'a> {
         const NOTES_MAX: usize = 12;
         let (mut cues, mut narrated) = (Vec::new(), Vec::<&RecordedEvent>::new());
         for event in &self.report.record.events {
-            let Some(kind) = event.kind.notable_kind().filter(|_| cues.len() < NOTES_MAX) else {
+            let Some(kind) = event
+                .kind
+                .note()
+                .and_then(StoreEvent::notable_kind)
+                .filter(|_| cues.len() < NOTES_MAX)
+            else {
                 continue;
             };
             let is_repeated_by = |earlier: &&RecordedEvent| match (&earlier.kind, &event.kind) {
-                (EventKind::Fenced(earlier, _), EventKind::Fenced(token, _)) => earlier == token,
+                (
+                    EventKind::Noted(StoreEvent::Fenced(earlier, _)),
+                    EventKind::Noted(StoreEvent::Fenced(token, _)),
+                ) => earlier == token,
                 (kind, _) => earlier.node == event.node && *kind == event.kind,
             };
             if !narrated.iter().any(is_repeated_by) {

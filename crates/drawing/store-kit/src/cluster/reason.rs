@@ -10,7 +10,7 @@ mod read;
 mod silence;
 
 use super::analysis::{ClientOperation, connectivity_at};
-use super::record::EventKind;
+use super::record::{EventKind, StoreEvent};
 use super::report::ClusterReport;
 use super::{NEVER_WRITTEN, text};
 use diagram_kit::parts::text::{ids, list, shown_name};
@@ -82,8 +82,10 @@ impl ClusterReport<'_> {
         let mut leader = None;
         for event in self.record.events.iter().take_while(|event| event.at < at) {
             match event.kind {
-                EventKind::BecameLeader(_) => leader = Some(event.node),
-                EventKind::Crashed | EventKind::SteppedDown | EventKind::Deposed(..) => {
+                EventKind::Noted(StoreEvent::BecameLeader(_)) => leader = Some(event.node),
+                EventKind::Crashed
+                | EventKind::Noted(StoreEvent::SteppedDown)
+                | EventKind::Noted(StoreEvent::Deposed(..)) => {
                     leader = leader.filter(|leader| *leader != event.node);
                 }
                 _ => {}

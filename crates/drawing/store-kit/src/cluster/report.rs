@@ -5,7 +5,7 @@ mod metrics;
 mod verdicts;
 
 use super::analysis::{ClientOperation, HistoryAnalysis, PropertyViolation, Tally};
-use super::record::{EventKind, Record};
+use super::record::{EventKind, Record, StoreEvent};
 use super::store::InvariantInfo;
 use super::text;
 use consistency::analysis::evidence::Ledger;
@@ -62,8 +62,8 @@ pub struct ClusterReport<'a> {
 impl<'a> ClusterReport<'a> {
     /// Returns the server to which a request was sent. It is usually the client's home.
     pub fn receiver(&self, request: &ClientOperation) -> NodeId {
-        let recorded = self.record.receiver(request.id, request.invoked);
-        recorded.unwrap_or_else(|| self.home(request.id.client))
+        let first = self.record.request(request, request.invoked).attempts().next();
+        first.map_or_else(|| self.home(request.id.client), |attempt| attempt.server)
     }
 
     /// Returns a client's home replica, whose side of a partition it shares.
@@ -196,10 +196,12 @@ impl<'a> ClusterReport<'a> {
         let mut was_replaced = false;
         for event in self.record.events.iter().filter(|event| event.at <= self.now) {
             match event.kind {
-                EventKind::BecameLeader(_) if crashed_at.is_some_and(|at| at < event.at) => {
+                EventKind::Noted(StoreEvent::BecameLeader(_))
+                    if crashed_at.is_some_and(|at| at < event.at) =>
+                {
                     was_replaced = true;
                 }
-                EventKind::BecameLeader(_) => leader = Some(event.node),
+                EventKind::Noted(StoreEvent::BecameLeader(_)) => leader = Some(event.node),
                 EventKind::Crashed if leader == Some(event.node) && written(event.at) => {
                     crashed_at = Some(event.at);
                 }
@@ -227,7 +229,7 @@ impl<'a> ClusterReport<'a> {
             let kind = match event.kind {
                 EventKind::Crashed => MarkKind::Crash,
                 EventKind::Restarted(_) => MarkKind::Restart,
-                EventKind::BecameLeader(_) => MarkKind::Election,
+                EventKind::Noted(StoreEvent::BecameLeader(_)) => MarkKind::Election,
                 _ => continue,
             };
             let label = text::describe_event(self.names, event.node, &event.kind);

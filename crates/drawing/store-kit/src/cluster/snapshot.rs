@@ -276,8 +276,8 @@ fn process_view<S: ObservableStore>(run: &Run<S>, id: NodeId) -> ProcessView {
         _ => None,
     };
     let is_client = id.0 >= run.setup().machine.workload.servers;
-    let latest = is_client.then(|| run.record().record.latest_receiver(id, world.now()));
-    let receiver = latest.flatten().unwrap_or(home);
+    let latest = is_client.then(|| run.record().record.requests.latest_attempt(id, world.now()));
+    let receiver = latest.flatten().map_or(home, |attempt| attempt.server);
     ProcessView {
         status,
         server,

@@ -21,7 +21,7 @@ mod services;
 mod supervised;
 mod write_region;
 
-use super::record::{EventKind, InvariantViolation, Notice};
+use super::record::{InvariantViolation, Notice, StoreEvent};
 use super::sketch::payload::Payloads;
 use super::trace::Traced;
 use consistency::analysis::evidence::Event;
@@ -142,7 +142,7 @@ pub trait ObservableStore: Payloads + Traced + 'static {
         None
     }
     /// Converts a server's note to an event for the record, or returns `None` to ignore it.
-    fn event_kind(note: &Self::Note) -> Option<EventKind>;
+    fn event_kind(note: &Self::Note) -> Option<StoreEvent>;
     /// Returns the read and its conflicting values, if a server's note reports such values.
     fn siblings(_note: &Self::Note) -> Option<(OpId, [Value; 4])> {
         None

@@ -6,7 +6,7 @@
 use super::{ROUTE, Sites};
 use crate::cluster::{
     Circumstance, ClientOperation, ClusterMonitor, EndedMessage, EventKind, MessageKind,
-    ObservableStore, Role, Run,
+    ObservableStore, Role, Run, StoreEvent,
 };
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -105,10 +105,16 @@ impl<'a> Trip<'a> {
         let is_complete = path.first().is_some_and(|it| (it.ends.0, it.sent) == (client, invoked));
         let past = report.record.events.iter().rev().filter(|it| it.at <= snapshot.at);
         let mut recent = past.take_while(|it| it.at >= invoked);
-        let has_same_leader =
-            !recent.any(|it| matches!(it.kind, EventKind::BecameLeader(_) | EventKind::InSync(_)));
+        let has_same_leader = !recent.any(|it| {
+            matches!(
+                it.kind,
+                EventKind::Noted(StoreEvent::BecameLeader(_))
+                    | EventKind::Noted(StoreEvent::InSync(_))
+            )
+        });
         let network = report.record.connectivity_at(snapshot.at);
-        let failure = request.and_then(|it| report.record.failure(it.id, it.ended?));
+        let failure =
+            request.and_then(|it| report.record.request(it, it.ended?).blamed().map(|it| it.1));
         let is_cut_off = failure.zip(network).is_some_and(|(failure, network)| {
             let lacks_leader = matches!(
                 failure.circumstance,
@@ -119,7 +125,8 @@ impl<'a> Trip<'a> {
                     )
             ) || request
                 .is_some_and(|request| report.is_stopped_by_partition(request));
-            let asked = report.record.latest_receiver(client, failure.at);
+            let asked =
+                report.record.requests.latest_attempt(client, failure.at).map(|it| it.server);
             lacks_leader && failure.at >= network.at && Some(failure.node) == asked
         });
         let named = request.and_then(|request| named_server(run, request));

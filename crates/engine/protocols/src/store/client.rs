@@ -13,19 +13,12 @@ use machine::{ClockReading, Effects, ElectionTimer, Event, Machine, NodeId, Rati
 use std::hash::Hash;
 use std::ops::RangeInclusive;
 
+pub use machine::OpId;
+
 /// The key of a register.
 pub type Key = u8;
 /// The value of a register. Writers never write the same value twice; 0 means "never written".
 pub type Value = u32;
-
-/// The identifier of a client operation. A retry reuses it, so that a server can detect duplicates.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct OpId {
-    /// The client that issued the operation.
-    pub client: NodeId,
-    /// The client's sequence number, starting at 1.
-    pub number: u32,
-}
 
 /// An operation that a client requests from a store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

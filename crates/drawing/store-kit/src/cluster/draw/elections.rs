@@ -3,7 +3,7 @@
 
 use super::ViewInput;
 use crate::cluster::analysis::connectivity_at;
-use crate::cluster::record::EventKind;
+use crate::cluster::record::{EventKind, StoreEvent};
 use crate::cluster::snapshot::{ProcessStatus, Snapshot};
 use crate::cluster::store::Role;
 use machine::{NodeId, NodeSet};
@@ -26,7 +26,8 @@ pub fn candidates(input: &ViewInput<'_>) -> NodeSet {
     let is_first = |id: NodeId| {
         let changed = connectivity_at(input.record, snapshot.at).at;
         let mut since = events[events.partition_point(|event| event.at < changed)..].iter();
-        let first = since.find(|event| matches!(event.kind, EventKind::StartedElection(_)));
+        let first = since
+            .find(|event| matches!(event.kind, EventKind::Noted(StoreEvent::StartedElection(_))));
         first.is_some_and(|it| it.node == id && snapshot.at < it.at + input.message_window / 5)
     };
     // A replica that asks for pre-votes keeps its term, and is no rival of a leader that it can hear.

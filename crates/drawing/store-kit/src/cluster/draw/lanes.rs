@@ -6,7 +6,7 @@
 
 use super::strip::bar_symbol;
 use super::{ViewInput, message_style};
-use crate::cluster::record::EventKind;
+use crate::cluster::record::{EventKind, StoreEvent};
 use crate::cluster::{MessageKind, text};
 use diagram_kit::lanes::{self, SpaceTime};
 use diagram_kit::lanes_view::{Band, LanesView, Message, TEXT};
@@ -165,15 +165,17 @@ fn role_bands(input: &ViewInput<'_>, from: Time) -> Vec<Band> {
     for event in input.record.events.iter().take_while(|event| event.at <= now) {
         let index = event.node.index();
         let next_role = match event.kind {
-            EventKind::StartedElection(_) | EventKind::BecameLeader(_) | EventKind::Crashed => {
-                Some(&event.kind)
-            }
+            EventKind::Noted(StoreEvent::StartedElection(_))
+            | EventKind::Noted(StoreEvent::BecameLeader(_))
+            | EventKind::Crashed => Some(&event.kind),
             EventKind::Paused => {
                 before_pause[index] = open[index];
                 Some(&event.kind)
             }
             EventKind::Resumed => before_pause[index].take().map(|(_, role)| role),
-            EventKind::SteppedDown | EventKind::Deposed(..) | EventKind::Restarted(_) => None,
+            EventKind::Noted(StoreEvent::SteppedDown)
+            | EventKind::Noted(StoreEvent::Deposed(..))
+            | EventKind::Restarted(_) => None,
             _ => continue,
         };
         // Close this process's band, and the bands of the candidates that the event defeats.
@@ -197,21 +199,27 @@ fn role_bands(input: &ViewInput<'_>, from: Time) -> Vec<Band> {
 /// does not say when the candidate learns of that event.
 fn ends_election(event: &EventKind, role: &EventKind) -> bool {
     match (event, role) {
-        (EventKind::BecameLeader(won), EventKind::StartedElection(term)) => won >= term,
-        (EventKind::StartedElection(later), EventKind::StartedElection(term)) => later > term,
+        (
+            EventKind::Noted(StoreEvent::BecameLeader(won)),
+            EventKind::Noted(StoreEvent::StartedElection(term)),
+        ) => won >= term,
+        (
+            EventKind::Noted(StoreEvent::StartedElection(later)),
+            EventKind::Noted(StoreEvent::StartedElection(term)),
+        ) => later > term,
         _ => false,
     }
 }
 
 fn role_band(input: &ViewInput<'_>, node: NodeId, span: (Time, Time), role: &EventKind) -> Band {
     let (symbol, long, short, outline) = match *role {
-        EventKind::BecameLeader(term) => (
+        EventKind::Noted(StoreEvent::BecameLeader(term)) => (
             "leader",
             Some(tr!("leader in term {term}")),
             tr!("leader"),
             Style::stroke(Color::Blue, 1.25),
         ),
-        EventKind::StartedElection(term) => {
+        EventKind::Noted(StoreEvent::StartedElection(term)) => {
             let long = Some(tr!("candidate in term {term}"));
             ("candidate", long, tr!("candidate"), Style::stroke(Color::Orange, 1.25))
         }

@@ -9,7 +9,7 @@ mod versions;
 
 use super::entries::{describe_log, entry_labels, term_label};
 use super::{ViewInput, server, state_symbol, target};
-use crate::cluster::record::EventKind;
+use crate::cluster::record::{EventKind, StoreEvent};
 use crate::cluster::snapshot::{ProcessStatus, ProcessView};
 use crate::cluster::store::{EntryContent, LogEntry, LogView, Role};
 use crate::cluster::text_alternative::role_name;
@@ -410,17 +410,19 @@ impl Table<'_> {
         let events = &self.input.record.events;
         let past = &events[..events.partition_point(|event| event.at <= self.input.snapshot.at)];
         let own = past.iter().rev().filter(|event| event.node == id).map(|event| &event.kind);
-        own.take_while(|kind| !matches!(kind, EventKind::Truncated(_) | EventKind::Restarted(true)))
-            .find_map(EventKind::installed_snapshot)
+        own.take_while(|kind| {
+            !matches!(kind, EventKind::Noted(StoreEvent::Truncated(_)) | EventKind::Restarted(true))
+        })
+        .find_map(|kind| kind.note()?.installed_snapshot())
     }
 
     /// Describes the last time that a replica removed entries from its log.
     fn latest_truncation(&self, id: NodeId) -> Option<String> {
         let events = &self.input.record.events;
         let past = &events[..events.partition_point(|event| event.at <= self.input.snapshot.at)];
-        let event = past
-            .iter()
-            .rfind(|event| event.node == id && matches!(event.kind, EventKind::Truncated(_)))?;
+        let event = past.iter().rfind(|event| {
+            event.node == id && matches!(event.kind, EventKind::Noted(StoreEvent::Truncated(_)))
+        })?;
         Some(tr!("truncated at {time} s", time = number::seconds(event.at.as_us(), 2)))
     }
 }

@@ -12,7 +12,7 @@
 use super::ViewInput;
 use super::groups::groups;
 use crate::cluster::analysis::connectivity_at;
-use crate::cluster::record::EventKind;
+use crate::cluster::record::{EventKind, StoreEvent};
 use machine::{NodeId, NodeSet};
 use scene::{Point, Rect};
 use std::f32::consts::{FRAC_PI_2, FRAC_PI_4, PI, TAU};
@@ -237,7 +237,7 @@ impl ZoneLayout {
 fn logs_diverge(input: &ViewInput<'_>) -> bool {
     let mut events = input.record.events.iter();
     !input.record.violations.is_empty()
-        || events.any(|it| matches!(it.kind, EventKind::Truncated(_)))
+        || events.any(|it| matches!(it.kind, EventKind::Noted(StoreEvent::Truncated(_))))
 }
 
 impl Ring {

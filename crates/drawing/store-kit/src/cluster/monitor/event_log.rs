@@ -3,7 +3,7 @@
 use super::ClusterMonitor;
 use crate::cluster::analysis::connectivity_at;
 use crate::cluster::config::{Run, names};
-use crate::cluster::record::{EventKind, Record, RecordedEvent};
+use crate::cluster::record::{EventKind, Record, RecordedEvent, StoreEvent};
 use crate::cluster::store::ObservableStore;
 use crate::cluster::text;
 use diagram_kit::parts::text::shown_name;
@@ -45,7 +45,7 @@ impl ClusterMonitor {
         let events = latest(&record.events, |event| event.at, (from, to)).iter();
         let mut lines: Vec<LogLine> = events
             .map(|event| LogLine {
-                minor: event.kind.is_minor(),
+                minor: event.kind.note().is_some_and(StoreEvent::is_minor),
                 ..LogLine::new(event.at, describe_event(names, record, event))
             })
             .collect();

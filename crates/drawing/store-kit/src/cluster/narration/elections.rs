@@ -1,7 +1,7 @@
 //! The cues for elections, and for leaders that step down.
 
 use super::Narrator;
-use crate::cluster::record::{EventKind, RecordedEvent};
+use crate::cluster::record::{EventKind, RecordedEvent, StoreEvent};
 use crate::cluster::{LoggedMessage, Purpose, ids};
 use figure::{Cue, CueKind, Fact, FactKind};
 use i18n::tr;
@@ -21,18 +21,23 @@ impl Narrator<'_> {
         for (index, event) in events.iter().enumerate() {
             let timeout = Input { at: event.at, intervention: Intervention::Timeout(event.node) };
             match event.kind {
-                EventKind::StartedElection(term) if self.inputs.contains(&timeout) => {
+                EventKind::Noted(StoreEvent::StartedElection(term))
+                    if self.inputs.contains(&timeout) =>
+                {
                     cues.push(self.candidacy(event, term, &events[index + 1..]));
                 }
-                EventKind::StartedElection(term) if had_leader && !in_election_series => {
+                EventKind::Noted(StoreEvent::StartedElection(term))
+                    if had_leader && !in_election_series =>
+                {
                     in_election_series = true;
                     cues.push(self.candidacy(event, term, &events[index + 1..]).optional());
                 }
-                EventKind::BecameLeader(term) => {
+                EventKind::Noted(StoreEvent::BecameLeader(term)) => {
                     (in_election_series, had_leader) = (false, true);
                     cues.push(self.election_won(event, term));
                 }
-                EventKind::Deposed(..) | EventKind::SteppedDown => cues.push(self.step_down(event)),
+                EventKind::Noted(StoreEvent::Deposed(..))
+                | EventKind::Noted(StoreEvent::SteppedDown) => cues.push(self.step_down(event)),
                 // After a crash or a change of the network, the next election gets its own cue.
                 EventKind::ConnectivityChanged | EventKind::Crashed => in_election_series = false,
                 _ => {}
@@ -53,7 +58,7 @@ impl Narrator<'_> {
             }
             let won = record.events[index..]
                 .iter()
-                .find(|it| matches!(it.kind, EventKind::BecameLeader(_)));
+                .find(|it| matches!(it.kind, EventKind::Noted(StoreEvent::BecameLeader(_))));
             let leaderless = record.reasons_during(crash.at, won.map_or(Time::MAX, |won| won.at));
             let mut refusals = leaderless.iter().filter_map(|&(at, voter, reason)| match reason {
                 Reason::LogBehind(candidate) => Some(((at, candidate), voter)),
@@ -85,8 +90,9 @@ impl Narrator<'_> {
         let cue = Cue::new(CueKind::Candidacy, event.at, text)
             .about(self.actors([event.node]))
             .showing(requests);
-        let is_own_victory =
-            |it: &&RecordedEvent| it.node == event.node && it.kind == EventKind::BecameLeader(term);
+        let is_own_victory = |it: &&RecordedEvent| {
+            it.node == event.node && it.kind == EventKind::Noted(StoreEvent::BecameLeader(term))
+        };
         if let Some(won) = later.iter().find(is_own_victory) {
             let is_vote =
                 |it: &LoggedMessage| it.to == event.node && matches!(it.purpose, Purpose::Vote(_));
@@ -119,7 +125,7 @@ impl Narrator<'_> {
                 .named(tr!("{name} steps down"))
         };
         let fact = |kind, peers| Fact::new(kind).with("node", event.node).with("peers", ids(peers));
-        if let EventKind::Deposed(by, term) = event.kind {
+        if let EventKind::Noted(StoreEvent::Deposed(by, term)) = event.kind {
             let text =
                 tr!("{name} steps down, because {other} has a higher term.", other = self.name(by));
             return cue(text)

@@ -1,7 +1,7 @@
 //! The cues for read repair.
 
 use super::Narrator;
-use crate::cluster::record::{EventKind, Notice};
+use crate::cluster::record::{EventKind, Notice, StoreEvent};
 use crate::cluster::{Purpose, text};
 use figure::{Cue, CueKind};
 use i18n::tr;
@@ -13,11 +13,11 @@ impl Narrator<'_> {
     pub fn read_repairs(&self) -> Vec<Cue> {
         let events = self.report.record.events.iter().take_while(|_| self.is_scripted);
         let repairs = events.filter_map(|event| match event.kind {
-            EventKind::Routine(Notice {
+            EventKind::Noted(StoreEvent::Routine(Notice {
                 kind: CueKind::ReadRepair,
                 values: [key, replica],
                 ..
-            }) => Some(((event.at, event.node, key as Key), NodeId(replica as u8))),
+            })) => Some(((event.at, event.node, key as Key), NodeId(replica as u8))),
             _ => None,
         });
         let repairs: Vec<_> = repairs.collect();

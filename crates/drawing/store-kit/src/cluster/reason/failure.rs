@@ -2,7 +2,7 @@
 
 use super::{ids, recorded};
 use crate::cluster::analysis::ClientOperation;
-use crate::cluster::record::{Circumstance, Failure, Hop};
+use crate::cluster::record::{Circumstance, Failure, Hop, Request};
 use crate::cluster::report::ClusterReport;
 use figure::{Cause, FactKind, sentences};
 use i18n::tr;
@@ -12,21 +12,37 @@ use protocols::store::reason::Obstacle;
 use sim::LossReason;
 
 impl ClusterReport<'_> {
-    /// Returns the circumstance in which a request has failed. For a request that is still pending,
-    /// it is that of the latest failed attempt.
-    pub fn failure(&self, request: &ClientOperation) -> Option<Failure> {
-        match request.ended {
-            Some(ended) => self.record.failure(request.id, ended),
-            None => self.record.failed_attempt(request.id),
-        }
+    /// Returns a request as far as it has happened at the report's time.
+    pub fn request<'a>(&'a self, request: &'a ClientOperation) -> Request<'a> {
+        self.record.request(request, self.now)
     }
 
-    /// Returns the recorded causes of a request that was refused or timed out.
+    /// Returns the circumstance of the attempt that is [to blame](Request::blamed) for a request.
+    pub fn failure(&self, request: &ClientOperation) -> Option<Failure> {
+        self.request(request).blamed().map(|(_, failure)| failure)
+    }
+
+    /// Returns the recorded causes of a request that was refused, has timed out or is still waiting.
+    /// They all describe one attempt, and say so if that is not the only one.
     pub(super) fn failure_causes(&self, request: &ClientOperation) -> Option<Vec<Cause>> {
-        let failure = self.failure(request)?;
+        let entry = self.request(request);
+        let (attempt, failure) = entry.blamed()?;
         let mut cause = self.describe_failure(request, failure);
-        if failure.is_retried {
-            cause.sentence = sentences(tr!("The retry failed too."), &cause.sentence);
+        let is_latest = entry.attempts().next_back() == Some(attempt);
+        match failure.circumstance {
+            Circumstance::Obstacle(Obstacle::TooFewReplies(peers, _), _)
+                if is_latest && entry.is_pending() =>
+            {
+                let (name, peers) = (self.name(failure.node), self.group(peers));
+                cause.sentence = tr!("{name} has too few replies, and is waiting for {peers}.");
+            }
+            _ if !is_latest => {
+                cause.sentence = sentences(tr!("An earlier attempt failed."), &cause.sentence);
+            }
+            _ if attempt.number > 1 => {
+                cause.sentence = sentences(tr!("The retry failed too."), &cause.sentence);
+            }
+            _ => {}
         }
         let holds = self.holds_of_failure(request, failure);
         let faults =

@@ -35,7 +35,7 @@ impl ClusterReport<'_> {
 
     /// Returns the recorded origin of the value that a read returned.
     pub fn origin(&self, read: &ClientOperation) -> Option<Origin> {
-        self.record.origin(read.id, read.ended?)
+        self.record.request(read, read.ended?).origin()
     }
 
     /// Returns the pause of a read's home or of its answering server, if it ended during the read.

@@ -6,7 +6,7 @@
 use super::{ids, recorded};
 use crate::cluster::analysis::{ClientOperation, connectivity_at};
 use crate::cluster::elections::Elections;
-use crate::cluster::record::{Circumstance, EventKind, Failure, Silence};
+use crate::cluster::record::{Circumstance, Failure, Silence};
 use crate::cluster::report::ClusterReport;
 use figure::{Cause, Fact, FactKind, sentences};
 use i18n::tr;
@@ -72,7 +72,7 @@ impl ClusterReport<'_> {
     /// Returns a cause if a request lacks a leader, and random loss is the only fault that the
     /// elections have met. The messages that keep a leader in office belong to no request.
     pub(super) fn leader_loss(&self, failure: Failure) -> Option<Cause> {
-        use EventKind::{BecameLeader, ConnectivityChanged, Crashed, Held, Paused};
+        use diagram_kit::record::EventKind::{ConnectivityChanged, Crashed, Held, Paused};
         let Failure { at, node, .. } = failure;
         let events = || self.record.events.iter().take_while(|event| event.at <= at);
         let is_lossy =
@@ -81,8 +81,7 @@ impl ClusterReport<'_> {
             !events().any(|it| matches!(it.kind, ConnectivityChanged | Crashed | Held(_) | Paused))
         };
         // The first election takes some time in any network.
-        let is_overdue =
-            || events().any(|it| matches!(it.kind, BecameLeader(_))) || self.has_never_elected(at);
+        let is_overdue = || Elections::of(self.record, at).won > 0 || self.has_never_elected(at);
         // The shortest election timeout is half the longest, and must cover a round trip.
         let is_in_time =
             |peer| self.election_timeout.is_none_or(|it| self.delay(node, peer) * 4 < it);
@@ -163,7 +162,7 @@ impl ClusterReport<'_> {
     /// Returns true if no election has succeeded by `at`, although a term has failed, or the first
     /// has outlasted a client's timeout, while every server was running and connected.
     pub fn has_never_elected(&self, at: Time) -> bool {
-        use EventKind::{ConnectivityChanged, Crashed, Held, Paused};
+        use diagram_kit::record::EventKind::{ConnectivityChanged, Crashed, Held, Paused};
         let mut events = self.record.events.iter();
         let fault =
             events.find(|it| matches!(it.kind, ConnectivityChanged | Crashed | Held(_) | Paused));

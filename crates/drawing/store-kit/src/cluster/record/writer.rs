@@ -8,8 +8,8 @@
 //!   that was made with knowledge of it. To keep this check cheap, a client's successive writes to
 //!   a key are merged, and only the newest is monitored.
 
-use super::requests::Tracker;
-use super::{Circumstance, Connectivity, EventKind, Failure, Hop, OneWay, Record, RecordedEvent};
+use super::tracker::Tracker;
+use super::{Circumstance, Connectivity, Failure, Hop, OneWay, Record, StoreEvent};
 use crate::cluster::sketch::stores::payload;
 use crate::cluster::store::{self, Cluster, MessageKind, ObservableStore, World, Write};
 use crate::cluster::text;
@@ -103,10 +103,6 @@ impl<S: ObservableStore> RecordWriter<S> {
         Self { record, logs_messages: false, store, servers, state }
     }
 
-    fn record_event(&mut self, at: Time, node: NodeId, kind: EventKind) {
-        self.record.events.push(RecordedEvent { at, node, kind });
-    }
-
     fn record_client_note(&mut self, at: Time, note: ClientNote) {
         self.record.history.push((at, note));
         let state = &mut self.state;
@@ -176,8 +172,7 @@ impl<S: ObservableStore> RecordWriter<S> {
         let loss = if let SimEvent::Lost(_, reason) = *event { Some(reason) } else { None };
         let loss = loss.map(|reason| requests.blame(flight.to, reason));
         if let (SimEvent::Sent(_), WireMessage::Request(id, ..)) = (event, &flight.msg) {
-            self.record.receivers.push((at, *id, flight.to));
-            requests.on_attempt(at, *id, &mut self.record);
+            requests.on_attempt(at, *id, flight.to, &mut self.record);
         }
         let id = match &flight.msg {
             WireMessage::Response(id, outcome @ (Outcome::Refused | Outcome::Unknown), _) => {
@@ -231,8 +226,6 @@ impl<S: ObservableStore> RecordWriter<S> {
             one_way,
             blocked: Some(blocked.clone()),
         });
-        // This event belongs to no process, so its node is a placeholder.
-        self.record_event(at, NodeId(0), EventKind::ConnectivityChanged);
     }
 
     /// Checks that the replicas have converged since the last heal, and looks for lost writes.
@@ -369,17 +362,12 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<S>>) {
         self.track_requests(at, event);
         if self.logs_messages {
-            self.record.messages.on_event(at, event, |it| {
+            self.record.shared.messages.on_event(at, event, |it| {
                 let purpose = payload(&self.store, it.from, it.to, &it.msg).kind;
                 Some((text::operation::<S>(&it.msg), purpose))
             });
         }
-        if matches!(
-            event,
-            SimEvent::Lost(..) | SimEvent::Held(_) | SimEvent::Paused(_) | SimEvent::Crashed(_)
-        ) {
-            self.record.first_fault.get_or_insert(at);
-        }
+        self.record.shared.on_fault(at, event);
         match event {
             SimEvent::Noted(node, Note::Reason(reason)) => {
                 self.state.requests.on_reason(at, *node, *reason, &mut self.record);
@@ -388,31 +376,19 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
             SimEvent::Noted(node, Note::Server(note)) => {
                 self.record.evidence.extend(S::evidence(*node, note).map(|event| (at, event)));
                 match S::event_kind(note) {
-                    Some(EventKind::Siblings(op, values)) => {
+                    Some(StoreEvent::Siblings(op, values)) => {
                         self.record.siblings.push((op, values));
                     }
-                    Some(EventKind::ReadForgery(forgery)) => {
+                    Some(StoreEvent::ReadForgery(forgery)) => {
                         self.record.forgeries.push((at, forgery));
                     }
-                    Some(kind) => self.record_event(at, *node, kind),
+                    Some(kind) => self.record.shared.note(at, *node, kind),
                     None => {}
                 }
             }
-            SimEvent::Crashed(node) => {
-                // A crashed server stops relying on its lease or votes, if the store uses any.
-                if !self.record.evidence.is_empty() {
-                    self.record.evidence.push((at, Event::Resigned(*node)));
-                }
-                self.record_event(at, *node, EventKind::Crashed);
-            }
-            SimEvent::Restarted(node, wiped) => {
-                self.record_event(at, *node, EventKind::Restarted(*wiped));
-            }
-            SimEvent::Paused(node) => self.record_event(at, *node, EventKind::Paused),
-            SimEvent::Resumed(node) => self.record_event(at, *node, EventKind::Resumed),
-            &SimEvent::HoldChanged { from, to, is_held } => {
-                let kind = if is_held { EventKind::Held(to) } else { EventKind::Released(to) };
-                self.record_event(at, from, kind);
+            // A crashed server stops relying on its lease or votes, if the store uses any.
+            SimEvent::Crashed(node) if !self.record.evidence.is_empty() => {
+                self.record.evidence.push((at, Event::Resigned(*node)));
             }
             SimEvent::ConnectivityChanged(blocked) => self.record_connectivity(at, blocked),
             SimEvent::Sent(flight) if matches!(flight.msg, WireMessage::Response(..)) => {
@@ -421,19 +397,13 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
             SimEvent::Arrived(flight) if matches!(flight.msg, WireMessage::Request(..)) => {
                 self.track_owed_response(&flight.msg);
             }
-            SimEvent::Ineffective(_)
-            | SimEvent::Held(_)
-            | SimEvent::Released(_)
-            | SimEvent::Sent(_)
-            | SimEvent::Arrived(_)
-            | SimEvent::Lost(..)
-            | SimEvent::TimedOut(..) => {}
+            _ => {}
         }
     }
 
     fn on_step(&mut self, world: &World<S>, node: NodeId) {
         let servers = |id| store::server(world, id);
-        self.record.messages.after_step();
+        self.record.shared.messages.after_step();
         if let Some(state) = servers(node).filter(|_| !self.state.unstored.is_empty()) {
             let shown = S::server_view(state).value;
             let stored = self.state.unstored.extract_if(.., |(.., value)| *value == shown);
@@ -460,10 +430,9 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
 /// writer's own state.
 #[derive(Clone)]
 pub struct RecordPosition<S: ObservableStore> {
-    messages: (usize, usize),
+    shared: diagram_kit::record::Position,
     first_stores_len: usize,
     history_len: usize,
-    events_len: usize,
     connectivity_changes_len: usize,
     heals_len: usize,
     lost_writes_len: usize,
@@ -472,12 +441,8 @@ pub struct RecordPosition<S: ObservableStore> {
     forgeries_len: usize,
     lost_in_network_len: usize,
     evidence_len: usize,
-    failures_len: usize,
-    origins_len: usize,
-    receivers_len: usize,
     reasons_len: usize,
     appends_len: usize,
-    first_fault: Option<Time>,
     /// True if the last heal had no convergence time yet. That time is filled in later, so
     /// truncating the list does not remove it.
     is_converging: bool,
@@ -494,10 +459,9 @@ impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
     fn position(&self) -> RecordPosition<S> {
         let record = &self.record;
         RecordPosition {
-            messages: record.messages.position(),
+            shared: record.shared.position(),
             first_stores_len: record.first_stores.len(),
             history_len: record.history.len(),
-            events_len: record.events.len(),
             connectivity_changes_len: record.connectivity_changes.len(),
             heals_len: record.heals.len(),
             lost_writes_len: record.lost_writes.len(),
@@ -506,12 +470,8 @@ impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
             forgeries_len: record.forgeries.len(),
             lost_in_network_len: record.lost_in_network.len(),
             evidence_len: record.evidence.len(),
-            failures_len: record.failures.len(),
-            origins_len: record.origins.len(),
-            receivers_len: record.receivers.len(),
             reasons_len: record.reasons.len(),
             appends_len: record.appends.len(),
-            first_fault: record.first_fault,
             is_converging: record.heals.last().is_some_and(|(_, converged)| converged.is_none()),
             state: self.state.clone(),
         }
@@ -519,10 +479,9 @@ impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
 
     fn rewind_to(&mut self, position: &RecordPosition<S>) {
         let record = &mut self.record;
-        record.messages.rewind_to(position.messages);
+        record.shared.rewind_to(&position.shared);
         record.first_stores.truncate(position.first_stores_len);
         record.history.truncate(position.history_len);
-        record.events.truncate(position.events_len);
         record.connectivity_changes.truncate(position.connectivity_changes_len);
         record.heals.truncate(position.heals_len);
         record.lost_writes.truncate(position.lost_writes_len);
@@ -531,12 +490,8 @@ impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
         record.forgeries.truncate(position.forgeries_len);
         record.lost_in_network.truncate(position.lost_in_network_len);
         record.evidence.truncate(position.evidence_len);
-        record.failures.truncate(position.failures_len);
-        record.origins.truncate(position.origins_len);
-        record.receivers.truncate(position.receivers_len);
         record.reasons.truncate(position.reasons_len);
         record.appends.truncate(position.appends_len);
-        record.first_fault = position.first_fault;
         if let Some((_, converged)) = record.heals.last_mut().filter(|_| position.is_converging) {
             *converged = None;
         }

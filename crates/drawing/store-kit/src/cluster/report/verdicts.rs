@@ -5,7 +5,7 @@
 
 use super::{CONVERGED, ClusterReport, NO_WRITE};
 use crate::cluster::analysis::{ClientOperation, connectivity_at};
-use crate::cluster::record::{EventKind, RecordedEvent};
+use crate::cluster::record::{EventKind, RecordedEvent, StoreEvent};
 use crate::cluster::text;
 use diagram_kit::parts::text::name;
 use figure::{Verdict, VerdictStatus, sentences};
@@ -223,7 +223,9 @@ impl ClusterReport<'_> {
         later.take_while(|event| event.at == at).find(|event| {
             matches!(
                 event.kind,
-                EventKind::Crashed | EventKind::Restarted(true) | EventKind::Expired(_)
+                EventKind::Crashed
+                    | EventKind::Restarted(true)
+                    | EventKind::Noted(StoreEvent::Expired(_))
             )
         })
     }

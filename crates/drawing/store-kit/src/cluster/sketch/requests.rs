@@ -114,7 +114,7 @@ impl Wording<'_> {
 
     /// Returns the recorded obstacle at which a request has failed.
     fn obstacle(&self, operation: &ClientOperation) -> Option<Obstacle> {
-        match self.report.record.failure(operation.id, operation.ended?)?.circumstance {
+        match self.report.record.request(operation, operation.ended?).blamed()?.1.circumstance {
             Circumstance::Obstacle(obstacle, _) => Some(obstacle),
             _ => None,
         }

@@ -2,7 +2,7 @@
 
 use super::{key, list, server};
 use crate::cluster::raft_admin;
-use crate::cluster::record::{Connectivity, EventKind, OneWay};
+use crate::cluster::record::{Connectivity, EventKind, OneWay, StoreEvent};
 use diagram_kit::parts::text::shown_name;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
@@ -22,20 +22,26 @@ pub fn describe_event(names: NodeNames, node: NodeId, kind: &EventKind) -> Strin
         EventKind::Resumed => tr!("{name} resumes"),
         EventKind::Held(to) => tr!("messages from {name} to {to} are held", to = peer(to)),
         EventKind::Released(to) => tr!("messages from {name} to {to} are released", to = peer(to)),
-        EventKind::StartedElection(term) => tr!("{name} starts an election for term {term}"),
-        EventKind::BecameLeader(term) => tr!("{name} leads term {term}"),
-        EventKind::SteppedDown => tr!("{name} steps down"),
-        EventKind::Deposed(by, term) => {
+        // The log describes the network from its connectivity.
+        EventKind::ConnectivityChanged => String::new(),
+        EventKind::Noted(ref event) => describe_store_event(names, &name, event),
+    }
+}
+
+fn describe_store_event(names: NodeNames, name: &str, event: &StoreEvent) -> String {
+    match *event {
+        StoreEvent::StartedElection(term) => tr!("{name} starts an election for term {term}"),
+        StoreEvent::BecameLeader(term) => tr!("{name} leads term {term}"),
+        StoreEvent::SteppedDown => tr!("{name} steps down"),
+        StoreEvent::Deposed(by, term) => {
             tr!(
                 "{name} steps down, because {other} has a higher term ({term})",
                 other = server(by.0)
             )
         }
-        // The writer keeps the first two in lists of their own, and the log describes the network.
-        EventKind::Siblings(..) | EventKind::ReadForgery(_) | EventKind::ConnectivityChanged => {
-            String::new()
-        }
-        EventKind::ModeChanged(mode, heard) => {
+        // The writer keeps these in lists of their own.
+        StoreEvent::Siblings(..) | StoreEvent::ReadForgery(_) => String::new(),
+        StoreEvent::ModeChanged(mode, heard) => {
             let heard = list(names, heard);
             match mode {
                 Mode::Target => tr!("{name} operates normally: it hears from {heard}"),
@@ -45,7 +51,7 @@ pub fn describe_event(names: NodeNames, node: NodeId, kind: &EventKind) -> Strin
                 Mode::Recovery => tr!("{name} starts recovery: it hears from {heard}"),
             }
         }
-        EventKind::ServiceModeChanged(index, mode) => {
+        StoreEvent::ServiceModeChanged(index, mode) => {
             let service = index + 1;
             match mode {
                 Mode::Target => tr!("service {service} in front of {name} resumes its calls"),
@@ -53,26 +59,26 @@ pub fn describe_event(names: NodeNames, node: NodeId, kind: &EventKind) -> Strin
                 Mode::Recovery => tr!("service {service} in front of {name} makes trial calls"),
             }
         }
-        EventKind::Called(outcome) => match outcome {
+        StoreEvent::Called(outcome) => match outcome {
             CallOutcome::Passed | CallOutcome::Retried => tr!("{name} takes a retry"),
             CallOutcome::Stopped => tr!("{name} gets no call: a breaker is open"),
             CallOutcome::Shed => tr!("{name} sheds a call: too many are in flight"),
             CallOutcome::OverBudget => tr!("{name} rejects a retry: the budget is spent"),
         },
-        EventKind::Decided(value) => tr!("{name} decides {value}"),
-        EventKind::Fenced(token, _) => {
+        StoreEvent::Decided(value) => tr!("{name} decides {value}"),
+        StoreEvent::Fenced(token, _) => {
             tr!("{name} refuses token {token}: it has seen a higher one")
         }
-        EventKind::Expired(expired) => {
+        StoreEvent::Expired(expired) => {
             tr!("{name} deletes {key}, which has expired", key = key(expired))
         }
-        EventKind::InSync(members) => {
+        StoreEvent::InSync(members) => {
             tr!("{name} records the in-sync set {set}", set = set(members))
         }
-        EventKind::Admin(note) => raft_admin::describe(&name, note),
-        EventKind::Truncated(notice) | EventKind::Notable(notice) | EventKind::Routine(notice) => {
-            notice.describe(&name)
-        }
+        StoreEvent::Admin(note) => raft_admin::describe(name, note),
+        StoreEvent::Truncated(notice)
+        | StoreEvent::Notable(notice)
+        | StoreEvent::Routine(notice) => notice.describe(name),
     }
 }
 

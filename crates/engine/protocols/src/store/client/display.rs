@@ -1,15 +1,9 @@
 //! Text formatting of operations, outcomes and messages.
 
-use super::{ClientNote, Note, Op, OpId, Outcome, WireMessage};
+use super::{ClientNote, Note, Op, Outcome, WireMessage};
 use std::fmt::{self, Display, Formatter};
 
 /// Formats the client and the sequence number: `F#3` is the third operation of client F.
-impl Display for OpId {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        write!(f, "{}#{}", self.client, self.number)
-    }
-}
-
 impl Display for Op {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {

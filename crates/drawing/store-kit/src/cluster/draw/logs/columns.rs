@@ -1,7 +1,7 @@
 //! The number of columns in the view "Logs".
 
 use super::{ViewInput, any_log};
-use crate::cluster::record::EventKind;
+use crate::cluster::record::{EventKind, StoreEvent};
 use crate::cluster::store::{LogView, SHOWN_KEY};
 use protocols::store::client::Op;
 
@@ -29,7 +29,8 @@ pub fn count(input: &ViewInput<'_>, width: f32) -> (usize, bool) {
     let (expected, present) = if has_logs {
         // Each write adds an entry, and so does each new leader.
         let events = input.record.events.iter();
-        let elections = events.filter(|it| matches!(it.kind, EventKind::BecameLeader(_)));
+        let elections =
+            events.filter(|it| matches!(it.kind, EventKind::Noted(StoreEvent::BecameLeader(_))));
         (writes.count() + elections.take(limit).count(), last_index(input) as usize)
     } else {
         (writes.clone().count(), writes.filter(|it| it.invoked <= input.snapshot.at).count())

@@ -9,8 +9,8 @@ mod sketch;
 mod trace;
 
 use super::{
-    EventKind, InvariantViolation, MessageKind, NEVER_WRITTEN, Notice, ObservableStore, Role,
-    SHOWN_KEY, ServerData, ServerView, Servers, Write,
+    InvariantViolation, MessageKind, NEVER_WRITTEN, Notice, ObservableStore, Role, SHOWN_KEY,
+    ServerData, ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::text;
 use figure::CueKind;
@@ -376,13 +376,13 @@ impl ObservableStore for Dynamo {
         if let Note::SiblingsRead { op, values } = note { Some((*op, *values)) } else { None }
     }
 
-    fn event_kind(note: &Note) -> Option<EventKind> {
+    fn event_kind(note: &Note) -> Option<StoreEvent> {
         let notice = |kind, first: u8, second: u8, wording| {
             Notice::new(kind, [first.into(), second.into()], wording)
         };
-        Some(EventKind::Routine(match *note {
+        Some(StoreEvent::Routine(match *note {
             Note::Suspected { server } => {
-                return Some(EventKind::Notable(notice(
+                return Some(StoreEvent::Notable(notice(
                     CueKind::Suspicion,
                     server.0,
                     0,
@@ -435,7 +435,7 @@ impl ObservableStore for Dynamo {
                     tr!("{name} has lost its disk and reused version numbers of {key}")
                 })
             }
-            Note::SiblingsRead { op, values } => return Some(EventKind::Siblings(op, values)),
+            Note::SiblingsRead { op, values } => return Some(StoreEvent::Siblings(op, values)),
             Note::Unsuspected { .. } | Note::Refused { .. } => return None,
         }))
     }

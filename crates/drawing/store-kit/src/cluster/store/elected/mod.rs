@@ -4,8 +4,8 @@ mod sketch;
 mod trace;
 
 use super::{
-    EventKind, InvariantInfo, InvariantViolation, LogView, MessageKind, Notice, ObservableStore,
-    Role, SHOWN_KEY, ServerData, ServerView, Servers, Write,
+    InvariantInfo, InvariantViolation, LogView, MessageKind, Notice, ObservableStore, Role,
+    SHOWN_KEY, ServerData, ServerView, Servers, StoreEvent, Write,
 };
 use consistency::analysis::evidence::Event;
 use figure::CueKind;
@@ -114,9 +114,9 @@ impl ObservableStore for Elected {
         Raft::evidence(node, note)
     }
 
-    fn event_kind(note: &Note) -> Option<EventKind> {
+    fn event_kind(note: &Note) -> Option<StoreEvent> {
         let Note::Group(status) = note else { return Raft::event_kind(note) };
-        Some(EventKind::Notable(match status {
+        Some(StoreEvent::Notable(match status {
             GroupStatus::Online => {
                 Notice::new(CueKind::Recovery, [0; 2], |name, _| tr!("{name} rejoins the group"))
             }

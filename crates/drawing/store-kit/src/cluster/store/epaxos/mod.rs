@@ -6,7 +6,7 @@
 mod trace;
 
 use super::{
-    EventKind, MessageKind, Notice, ObservableStore, SHOWN_KEY, ServerData, ServerView, Servers,
+    MessageKind, Notice, ObservableStore, SHOWN_KEY, ServerData, ServerView, Servers, StoreEvent,
     Write,
 };
 use crate::cluster::sketch::payload::Payloads;
@@ -56,8 +56,8 @@ impl ObservableStore for EPaxos {
         ServerView::holding(value)
     }
 
-    fn event_kind(note: &Note) -> Option<EventKind> {
-        let routine = |kind, wording| EventKind::Routine(Notice::new(kind, [0; 2], wording));
+    fn event_kind(note: &Note) -> Option<StoreEvent> {
+        let routine = |kind, wording| StoreEvent::Routine(Notice::new(kind, [0; 2], wording));
         Some(match note {
             Note::Committed { fast: true, .. } => routine(CueKind::FastPath, |name, _| {
                 tr!("{name} commits a command on the fast path")
@@ -69,7 +69,7 @@ impl ObservableStore for EPaxos {
                 tr!("{name} starts to recover an unfinished command")
             }),
             Note::Reproposed(_) => {
-                EventKind::Notable(Notice::new(CueKind::Reproposal, [0; 2], |name, _| {
+                StoreEvent::Notable(Notice::new(CueKind::Reproposal, [0; 2], |name, _| {
                     tr!("{name} proposes a command again after recovery aborted it")
                 }))
             }

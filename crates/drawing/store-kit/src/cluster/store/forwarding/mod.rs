@@ -11,7 +11,7 @@ mod trace;
 pub use super::{
     InvariantInfo, LogView, MessageKind, ObservableStore, ServerData, ServerView, Servers, Write,
 };
-pub use crate::cluster::record::{EventKind, InvariantViolation};
+pub use crate::cluster::record::{InvariantViolation, StoreEvent};
 pub use crate::cluster::sketch::nodes::NodeState;
 pub use crate::cluster::sketch::payload::{Kind, Payload, Payloads};
 pub use crate::cluster::sketch::stores::SketchedStore;
@@ -244,7 +244,7 @@ macro_rules! forward_observable_store {
                     }
                 }
 
-                fn event_kind(note: &StoreNote) -> Option<EventKind> {
+                fn event_kind(note: &StoreNote) -> Option<StoreEvent> {
                     match note {
                         $(StoreNote::$variant(note) => {
                             <$store as ObservableStore>::event_kind(note)

@@ -7,8 +7,8 @@ mod sketch;
 mod trace;
 
 use super::{
-    EntryContent, EventKind, InvariantViolation, LogEntry, LogView, MessageKind, Notice,
-    ObservableStore, Role, SHOWN_KEY, ServerData, ServerView, Servers, Write,
+    EntryContent, InvariantViolation, LogEntry, LogView, MessageKind, Notice, ObservableStore,
+    Role, SHOWN_KEY, ServerData, ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::text;
 use figure::CueKind;
@@ -174,9 +174,9 @@ impl ObservableStore for IsrLog {
         }
     }
 
-    fn event_kind(note: &Note) -> Option<EventKind> {
+    fn event_kind(note: &Note) -> Option<StoreEvent> {
         let notable =
-            |kind, values, wording| EventKind::Notable(Notice::new(kind, values, wording));
+            |kind, values, wording| StoreEvent::Notable(Notice::new(kind, values, wording));
         Some(match *note {
             Note::Elected { leader, epoch, unclean: false } => notable(
                 CueKind::CleanElection,
@@ -196,8 +196,8 @@ impl ObservableStore for IsrLog {
             Note::Offline => notable(CueKind::Offline, [0; 2], |name, _| {
                 tr!("{name} finds no replica that it may elect")
             }),
-            Note::InSync(members) => EventKind::InSync(members),
-            Note::Truncated(count) => EventKind::Truncated(Notice::new(
+            Note::InSync(members) => StoreEvent::InSync(members),
+            Note::Truncated(count) => StoreEvent::Truncated(Notice::new(
                 CueKind::Truncation,
                 [count, 0],
                 |name, [count, _]| {

@@ -4,8 +4,8 @@ mod sketch;
 mod trace;
 
 use super::{
-    EventKind, InvariantInfo, InvariantViolation, MessageKind, ObservableStore, SHOWN_KEY,
-    ServerData, ServerView, Servers, Write,
+    InvariantInfo, InvariantViolation, MessageKind, ObservableStore, SHOWN_KEY, ServerData,
+    ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::text;
 use i18n::tr;
@@ -154,8 +154,8 @@ impl ObservableStore for LazyReplication {
         ServerView { version, version_help, ..ServerView::holding(entry.value) }
     }
 
-    fn event_kind(expired_key: &Note) -> Option<EventKind> {
-        Some(EventKind::Expired(*expired_key))
+    fn event_kind(expired_key: &Note) -> Option<StoreEvent> {
+        Some(StoreEvent::Expired(*expired_key))
     }
 
     fn fact(expired_key: &Note) -> Option<figure::Fact> {

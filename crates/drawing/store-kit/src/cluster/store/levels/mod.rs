@@ -4,8 +4,8 @@ mod sketch;
 mod trace;
 
 use super::{
-    EventKind, InvariantInfo, InvariantViolation, LogView, MessageKind, ObservableStore,
-    ServerData, ServerView, Servers, Write,
+    InvariantInfo, InvariantViolation, LogView, MessageKind, ObservableStore, ServerData,
+    ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::text;
 use consistency::analysis::evidence::{self, Action, Event};
@@ -104,7 +104,7 @@ impl ObservableStore for Levels {
         })
     }
 
-    fn event_kind(note: &Note) -> Option<EventKind> {
+    fn event_kind(note: &Note) -> Option<StoreEvent> {
         Raft::event_kind(note)
     }
 

@@ -8,8 +8,8 @@ mod sketch;
 mod trace;
 
 use super::{
-    EventKind, MessageKind, Notice, ObservableStore, Role, SHOWN_KEY, ServerData, ServerView,
-    Servers, Write,
+    MessageKind, Notice, ObservableStore, Role, SHOWN_KEY, ServerData, ServerView, Servers,
+    StoreEvent, Write,
 };
 use crate::cluster::text;
 use consistency::analysis::evidence::{self, Event};
@@ -149,9 +149,9 @@ impl ObservableStore for Lock {
         })
     }
 
-    fn event_kind(note: &Note) -> Option<EventKind> {
+    fn event_kind(note: &Note) -> Option<StoreEvent> {
         let notice = |kind, epoch, wording| Notice::new(kind, [epoch, 0], wording);
-        Some(EventKind::Notable(match *note {
+        Some(StoreEvent::Notable(match *note {
             Note::Ended(epoch) => notice(CueKind::LockExpire, epoch, |name, [epoch, _]| {
                 tr!("{name} lets the lease with token {epoch} expire")
             }),
@@ -168,7 +168,7 @@ impl ObservableStore for Lock {
                     tr!("{name} gives up the lock with token {epoch}")
                 })
             }
-            Note::Fenced(epoch, id) => return Some(EventKind::Fenced(epoch, id)),
+            Note::Fenced(epoch, id) => return Some(StoreEvent::Fenced(epoch, id)),
             Note::Granted(..) | Note::Acted { .. } => return None,
         }))
     }

@@ -7,8 +7,8 @@ mod sketch;
 mod trace;
 
 use super::{
-    EventKind, InvariantInfo, InvariantViolation, LogView, MessageKind, ObservableStore,
-    ServerData, ServerView, Servers, Write,
+    InvariantInfo, InvariantViolation, LogView, MessageKind, ObservableStore, ServerData,
+    ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::text;
 use consistency::analysis::evidence::Event;
@@ -120,15 +120,15 @@ impl<S: ObservableStore + CatchUp> ObservableStore for Modes<S> {
         if let modes::Note::Store(note) = note { S::siblings(note) } else { None }
     }
 
-    fn event_kind(note: &Self::Note) -> Option<EventKind> {
+    fn event_kind(note: &Self::Note) -> Option<StoreEvent> {
         match note {
             modes::Note::Store(note) => S::event_kind(note),
             modes::Note::Entered(mode, reachable) => {
-                Some(EventKind::ModeChanged(*mode, *reachable))
+                Some(StoreEvent::ModeChanged(*mode, *reachable))
             }
-            modes::Note::Gated(outcome) => Some(EventKind::Called(*outcome)),
+            modes::Note::Gated(outcome) => Some(StoreEvent::Called(*outcome)),
             modes::Note::CallerEntered(service, mode) => {
-                Some(EventKind::ServiceModeChanged(*service, *mode))
+                Some(StoreEvent::ServiceModeChanged(*service, *mode))
             }
         }
     }

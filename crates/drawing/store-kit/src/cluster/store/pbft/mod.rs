@@ -4,8 +4,8 @@ mod sketch;
 mod trace;
 
 use super::{
-    EventKind, InvariantInfo, InvariantViolation, MessageKind, Notice, ObservableStore, ServerData,
-    ServerView, Servers, Write,
+    InvariantInfo, InvariantViolation, MessageKind, Notice, ObservableStore, ServerData,
+    ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::text;
 use figure::CueKind;
@@ -78,14 +78,14 @@ impl ObservableStore for ConsensusServer<ByzantineSystem<Pbft>> {
         }
     }
 
-    fn event_kind(note: &Note) -> Option<EventKind> {
+    fn event_kind(note: &Note) -> Option<StoreEvent> {
         match note {
-            Note::EnteredRound(view) => Some(EventKind::Notable(Notice::new(
+            Note::EnteredRound(view) => Some(StoreEvent::Notable(Notice::new(
                 CueKind::ViewChange,
                 [*view, 0],
                 |name, [view, _]| tr!("{name} changes to view {view}"),
             ))),
-            Note::Decided(value) => Some(EventKind::Decided(*value)),
+            Note::Decided(value) => Some(StoreEvent::Decided(*value)),
             _ => None,
         }
     }

@@ -4,7 +4,7 @@ mod sketch;
 mod trace;
 
 use super::{
-    EventKind, MessageKind, Notice, ObservableStore, SHOWN_KEY, ServerData, ServerView, Servers,
+    MessageKind, Notice, ObservableStore, SHOWN_KEY, ServerData, ServerView, Servers, StoreEvent,
     Write,
 };
 use crate::cluster::text;
@@ -63,9 +63,9 @@ impl ObservableStore for Pnuts {
         ServerView { version, version_help, ..ServerView::holding(record.value) }
     }
 
-    fn event_kind(note: &Note) -> Option<EventKind> {
+    fn event_kind(note: &Note) -> Option<StoreEvent> {
         let Note::HandedOver { key, to } = *note else { return None };
-        Some(EventKind::Notable(Notice::new(
+        Some(StoreEvent::Notable(Notice::new(
             CueKind::NewMaster,
             [key.into(), to.0.into()],
             |name, [key, to]| {

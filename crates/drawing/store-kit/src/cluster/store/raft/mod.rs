@@ -6,8 +6,8 @@ mod sketch;
 mod trace;
 
 use super::{
-    EntryContent, EventKind, InvariantInfo, InvariantViolation, LogEntry, LogView, MessageKind,
-    Notice, ObservableStore, Role, SHOWN_KEY, ServerData, ServerView, Servers, Write,
+    EntryContent, InvariantInfo, InvariantViolation, LogEntry, LogView, MessageKind, Notice,
+    ObservableStore, Role, SHOWN_KEY, ServerData, ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::raft_admin::change_label;
 use crate::cluster::text::{self, register};
@@ -332,28 +332,28 @@ impl ObservableStore for Raft {
         })
     }
 
-    fn event_kind(note: &Note) -> Option<EventKind> {
+    fn event_kind(note: &Note) -> Option<StoreEvent> {
         let notice = |kind, value: &u32, wording| Notice::new(kind, [*value, 0], wording);
         Some(match note {
-            Note::StartedElection { term } => EventKind::StartedElection(*term),
-            Note::BecameLeader { term } => EventKind::BecameLeader(*term),
+            Note::StartedElection { term } => StoreEvent::StartedElection(*term),
+            Note::BecameLeader { term } => StoreEvent::BecameLeader(*term),
             Note::SteppedDown { .. } | Note::Admin(AdminNote::LeaderRemoved) => {
-                EventKind::SteppedDown
+                StoreEvent::SteppedDown
             }
-            Note::Deposed { by, term } => EventKind::Deposed(*by, *term),
-            Note::Admin(note) => EventKind::Admin(*note),
+            Note::Deposed { by, term } => StoreEvent::Deposed(*by, *term),
+            Note::Admin(note) => StoreEvent::Admin(*note),
             Note::StartedPreVote { term } => {
-                EventKind::Notable(notice(CueKind::PreVote, term, |name, [term, _]| {
+                StoreEvent::Notable(notice(CueKind::PreVote, term, |name, [term, _]| {
                     tr!("{name} starts a pre-vote for term {term}")
                 }))
             }
             Note::Truncated { from } => {
-                EventKind::Truncated(notice(CueKind::Truncation, from, |name, [from, _]| {
+                StoreEvent::Truncated(notice(CueKind::Truncation, from, |name, [from, _]| {
                     tr!("{name} truncates its log from entry {from}")
                 }))
             }
             Note::InstalledSnapshot { index } => {
-                EventKind::Notable(notice(CueKind::Snapshot, index, |name, [index, _]| {
+                StoreEvent::Notable(notice(CueKind::Snapshot, index, |name, [index, _]| {
                     tr!("{name} installs a snapshot up to entry {index}")
                 }))
             }

@@ -4,8 +4,8 @@ mod sketch;
 mod trace;
 
 use super::{
-    EventKind, InvariantInfo, InvariantViolation, MessageKind, Notice, ObservableStore, SHOWN_KEY,
-    ServerData, ServerView, Servers, Write,
+    InvariantInfo, InvariantViolation, MessageKind, Notice, ObservableStore, SHOWN_KEY, ServerData,
+    ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::text;
 use figure::CueKind;
@@ -144,9 +144,9 @@ impl ObservableStore for Abd {
         ServerView { version, version_help, ..ServerView::holding(stored.value) }
     }
 
-    fn event_kind(note: &Note) -> Option<EventKind> {
-        Some(EventKind::Notable(match note {
-            Note::ReadForgery(forgery) => return Some(EventKind::ReadForgery(*forgery)),
+    fn event_kind(note: &Note) -> Option<StoreEvent> {
+        Some(StoreEvent::Notable(match note {
+            Note::ReadForgery(forgery) => return Some(StoreEvent::ReadForgery(*forgery)),
             Note::Refused(_) => Notice::new(CueKind::SingleWriter, [0; 2], |name, _| {
                 tr!("{name} refuses a write: only one replica accepts writes")
             }),

@@ -11,8 +11,8 @@
 mod trace;
 
 use super::{
-    EventKind, InvariantInfo, InvariantViolation, LogView, MessageKind, Notice, ObservableStore,
-    ServerData, ServerView, Servers, Write,
+    InvariantInfo, InvariantViolation, LogView, MessageKind, Notice, ObservableStore, ServerData,
+    ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::sketch::payload::Payloads;
 use crate::cluster::text;
@@ -167,24 +167,24 @@ impl ObservableStore for Services {
         Levels::server_view(state.store(0))
     }
 
-    fn event_kind(note: &Note) -> Option<EventKind> {
+    fn event_kind(note: &Note) -> Option<StoreEvent> {
         let notice =
             |kind, index: &u8, wording| Notice::new(kind, [u32::from(*index) + 1, 0], wording);
         Some(match note {
             Note::Store(0, note) => return Levels::event_kind(note),
             Note::Store(..) => return None,
             Note::Hit(index) => {
-                EventKind::Routine(notice(CueKind::CacheHit, index, |name, [number, _]| {
+                StoreEvent::Routine(notice(CueKind::CacheHit, index, |name, [number, _]| {
                     tr!("{name} answers from cache {number}")
                 }))
             }
             Note::Failed(index) => {
-                EventKind::Routine(notice(CueKind::ServiceError, index, |name, [number, _]| {
+                StoreEvent::Routine(notice(CueKind::ServiceError, index, |name, [number, _]| {
                     tr!("{name} receives an error from service {number}")
                 }))
             }
             Note::Degraded(index) => {
-                EventKind::Notable(notice(CueKind::CacheFallback, index, |name, [number, _]| {
+                StoreEvent::Notable(notice(CueKind::CacheFallback, index, |name, [number, _]| {
                     tr!("{name} answers from cache {number}: degraded, may be stale")
                 }))
             }

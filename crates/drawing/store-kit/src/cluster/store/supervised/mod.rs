@@ -5,8 +5,8 @@ mod trace;
 
 use super::isr::{entries_label, log_view};
 use super::{
-    EventKind, InvariantInfo, InvariantViolation, LogView, MessageKind, Notice, ObservableStore,
-    Role, SHOWN_KEY, ServerData, ServerView, Servers, Write,
+    InvariantInfo, InvariantViolation, LogView, MessageKind, Notice, ObservableStore, Role,
+    SHOWN_KEY, ServerData, ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::text;
 use figure::CueKind;
@@ -95,8 +95,8 @@ impl ObservableStore for Supervised {
         Some(log_view(&disk.log, disk.status.record.epoch, disk.visible))
     }
 
-    fn event_kind(note: &Note) -> Option<EventKind> {
-        Some(EventKind::Notable(match *note {
+    fn event_kind(note: &Note) -> Option<StoreEvent> {
+        Some(StoreEvent::Notable(match *note {
             Note::Promoted(epoch) => Notice::new(CueKind::NewMaster, [epoch, 0], |name, _| {
                 tr!("{name} is promoted to primary")
             }),

@@ -5,8 +5,8 @@ mod trace;
 
 use super::isr::{entries_label, log_view};
 use super::{
-    EventKind, LogView, MessageKind, Notice, ObservableStore, Role, SHOWN_KEY, ServerData,
-    ServerView, Servers, Write,
+    LogView, MessageKind, Notice, ObservableStore, Role, SHOWN_KEY, ServerData, ServerView,
+    Servers, StoreEvent, Write,
 };
 use crate::cluster::text;
 use figure::CueKind;
@@ -62,9 +62,9 @@ impl ObservableStore for WriteRegion {
         Some(log_view(&disk.log, 1, disk.committed))
     }
 
-    fn event_kind(NewQuorum(regions): &NewQuorum) -> Option<EventKind> {
+    fn event_kind(NewQuorum(regions): &NewQuorum) -> Option<StoreEvent> {
         let values = [regions.len() as u32, 0];
-        Some(EventKind::Notable(Notice::new(CueKind::InSyncSet, values, |name, [count, _]| {
+        Some(StoreEvent::Notable(Notice::new(CueKind::InSyncSet, values, |name, [count, _]| {
             tr!("{name} changes the quorum to {count} region"
                 | "{name} changes the quorum to {count} regions" % count)
         })))

@@ -1,127 +1,20 @@
-//! Follows each pending request through the cluster, and records why it failed or where its value
-//! came from.
-//!
-//! A request travels from server to server as one message at a time, and so does its answer. Its
-//! *circumstance* is the latest event on that path: a reason that a server reported, a lost message
-//! or a crash. The server at which the path last arrived is its *holder*.
+//! Follows each pending request through the cluster, and records its attempts: why one has failed,
+//! which replies it waits for, or where its value came from.
 
 use super::Record;
+use super::request::{AttemptReport, Circumstance, Failure, Hop, Origin, Silence, is_chance};
+use diagram_kit::record::Attempt;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{ClientNote, OpId, Outcome, Value};
-use protocols::store::reason::{Obstacle, Reason, Source};
+use protocols::store::reason::{Obstacle, Reason};
 use sim::LossReason;
-
-/// The latest recorded event on the path of a request that failed.
-#[derive(Clone, Copy, Debug)]
-pub struct Failure {
-    /// The time of the event.
-    pub at: Time,
-    /// The holder of the request, or the sender of the message.
-    pub node: NodeId,
-    /// The event.
-    pub circumstance: Circumstance,
-    /// True if the client had retried the request before this event.
-    pub is_retried: bool,
-    /// True if the server has forwarded the request, and lacks only the answer to that message.
-    pub is_forwarded: bool,
-    /// True if a working link has lost the refusal that followed the event.
-    pub is_refusal_lost: bool,
-}
-
-impl Failure {
-    pub(super) fn new(at: Time, node: NodeId, circumstance: Circumstance) -> Self {
-        Self {
-            at,
-            node,
-            circumstance,
-            is_retried: false,
-            is_forwarded: false,
-            is_refusal_lost: false,
-        }
-    }
-
-    /// Returns true if the request has found no leader, or has lost it.
-    #[must_use]
-    pub fn is_leaderless(&self) -> bool {
-        use Obstacle::{NoLeader, NotLeader, SteppedDown};
-        matches!(
-            self.circumstance,
-            Circumstance::Obstacle(NoLeader(_) | NotLeader | SteppedDown, _)
-        )
-    }
-
-    /// Returns true if a working link has lost a message on the path.
-    fn is_chance(&self) -> bool {
-        matches!(self.circumstance, Circumstance::Lost(_, reason) if is_chance(reason))
-    }
-}
-
-/// Returns true if a message was lost although its link and its receiver were working.
-fn is_chance(reason: LossReason) -> bool {
-    !matches!(reason, LossReason::Cut | LossReason::Down)
-}
-
-/// An event that kept a request from succeeding.
-#[derive(Clone, Copy, Debug)]
-pub enum Circumstance {
-    /// The server reported an obstacle. If it lacked replies, faults may explain some of them.
-    Obstacle(Obstacle, Silence),
-    /// A message on the path was lost.
-    Lost(Hop, LossReason),
-    /// A message on the path was still in flight when the client gave up.
-    InFlight(Hop),
-    /// The holder crashed.
-    Crashed,
-    /// The holder was paused when the client gave up.
-    Paused,
-}
-
-/// The servers whose replies a request lacks, by their fault. A server may have several.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Silence {
-    /// A blocked link stopped a message to or from these servers.
-    pub blocked: NodeSet,
-    /// These servers were down when a message should have reached them.
-    pub down: NodeSet,
-    /// These servers were paused.
-    pub paused: NodeSet,
-    /// A working link lost a message to or from these servers.
-    pub lost: NodeSet,
-}
-
-impl Silence {
-    /// Returns the servers that have any fault.
-    pub fn servers(self) -> NodeSet {
-        self.blocked.union(self.down).union(self.paused).union(self.lost)
-    }
-}
-
-/// The receiver and the direction of a message on the path of a request.
-#[derive(Clone, Copy, Debug)]
-pub struct Hop {
-    /// The receiver.
-    pub to: NodeId,
-    /// True if the message carries the answer, and false if it carries the request.
-    pub is_answer: bool,
-}
-
-/// The origin of the value that a read returned.
-#[derive(Clone, Copy, Debug)]
-pub struct Origin {
-    /// The time at which the server chose the value.
-    pub at: Time,
-    /// The server that chose the value.
-    pub node: NodeId,
-    /// The data from which it chose.
-    pub source: Source,
-}
 
 /// The progress of one pending request.
 #[derive(Clone)]
 struct Path {
     id: OpId,
-    invoked: Time,
-    is_retried: bool,
+    /// The number of the latest attempt.
+    attempt: u8,
     holder: Option<NodeId>,
     /// The sender and the receiver of the latest message that forwarded the request.
     forward: Option<(NodeId, NodeId)>,
@@ -129,8 +22,8 @@ struct Path {
     latest: Option<Failure>,
     /// The latest obstacle that a server has reported.
     obstacle: Option<Failure>,
-    /// The latest circumstance other than chance in which an earlier attempt has ended.
-    setback: Option<Failure>,
+    /// The latest reported wait of this attempt.
+    waiting: Option<(NodeId, Circumstance)>,
     origin: Option<(Value, Origin)>,
     /// The latest loss between each holder and each other server, with true if it was down.
     losses: Vec<(NodeId, NodeId, LossReason, bool)>,
@@ -166,17 +59,18 @@ impl Path {
                 _ => _ = silence.lost.insert(peer),
             }
         }
-        Failure { is_forwarded, ..self.event(at, node, Circumstance::Obstacle(obstacle, silence)) }
+        Failure {
+            is_forwarded,
+            ..Failure::new(at, node, Circumstance::Obstacle(obstacle, silence))
+        }
     }
 
-    fn event(&self, at: Time, node: NodeId, circumstance: Circumstance) -> Failure {
-        Failure { is_retried: self.is_retried, ..Failure::new(at, node, circumstance) }
+    fn report(&self, at: Time, report: AttemptReport, record: &mut Record) {
+        record.shared.requests.report(at, self.id, self.attempt, report);
     }
 
-    /// Records the failure. A lost retry is not to blame if an earlier attempt failed anyway.
-    fn fail(&self, ended: Time, failure: Failure, record: &mut Record) {
-        let setback = self.setback.filter(|_| failure.is_chance());
-        record.failures.push((ended, self.id, setback.unwrap_or(failure)));
+    fn fail(&self, at: Time, failure: Failure, record: &mut Record) {
+        self.report(at, AttemptReport::Failed(Box::new(failure)), record);
     }
 }
 
@@ -204,13 +98,12 @@ impl Tracker {
         let (ClientNote::Returned(_, outcome), Some(path)) = (note, path) else {
             return self.paths.push(Path {
                 id,
-                invoked: at,
-                is_retried: false,
+                attempt: 0,
                 holder: None,
                 forward: None,
                 latest: None,
                 obstacle: None,
-                setback: None,
+                waiting: None,
                 origin: None,
                 losses: Vec::new(),
             });
@@ -218,8 +111,9 @@ impl Tracker {
         match outcome {
             Outcome::Read(value, _) => {
                 // Two attempts of a read may have found different values.
-                let origin = path.origin.filter(|(chosen, _)| *chosen == value);
-                record.origins.extend(origin.map(|(_, origin)| (at, id, origin)));
+                if let Some((_, origin)) = path.origin.filter(|(chosen, _)| *chosen == value) {
+                    path.report(at, AttemptReport::Read(origin), record);
+                }
             }
             Outcome::Written => {}
             Outcome::Refused | Outcome::Unknown => self.on_failed_attempt(at, path, record),
@@ -234,25 +128,41 @@ impl Tracker {
                 path.fail(at, failure, record);
             }
             (_, Some(node)) if self.paused.contains(node) => {
-                path.fail(at, path.event(at, node, Circumstance::Paused), record);
+                path.fail(at, Failure::new(at, node, Circumstance::Paused), record);
             }
             _ => self.timed_out = Some(path),
         }
     }
 
-    /// Records the condition for which the holder of a request that has just timed out is waiting.
+    /// Records the condition for which the holder of an attempt that has just timed out is waiting,
+    /// and each change of the replies that a retry lacks.
     pub fn after_step(
         &mut self,
         at: Time,
         obstacle: &dyn Fn(NodeId, OpId) -> Option<Obstacle>,
         record: &mut Record,
     ) {
-        let Some(path) = self.timed_out.take() else { return };
-        let waiting = path.holder.and_then(|node| {
-            Some(path.blocked_by(obstacle(node, path.id)?, (at, node), self.paused))
-        });
-        if let Some(failure) = waiting.or(path.latest) {
+        let paused = self.paused;
+        let waiting = |path: &Path| {
+            let node = path.holder?;
+            Some(path.blocked_by(obstacle(node, path.id)?, (at, node), paused))
+        };
+        if let Some(path) = self.timed_out.take()
+            && let Some(failure) = waiting(&path).or(path.latest)
+        {
             path.fail(at, failure, record);
+        }
+        let lacks_replies = |it: &Failure| {
+            matches!(it.circumstance, Circumstance::Obstacle(Obstacle::TooFewReplies(..), _))
+                && !it.is_forwarded
+                && !paused.contains(it.node)
+        };
+        for path in self.paths.iter_mut().filter(|path| path.attempt > 1) {
+            let present = waiting(path).filter(lacks_replies);
+            let summary = present.map(|it| (it.node, it.circumstance));
+            if std::mem::replace(&mut path.waiting, summary) != summary {
+                path.report(at, AttemptReport::Waiting(present.map(Box::new)), record);
+            }
         }
     }
 
@@ -283,18 +193,15 @@ impl Tracker {
         true
     }
 
-    /// Notes that a client has sent its request, for the first time or again.
-    pub fn on_attempt(&mut self, at: Time, id: OpId, record: &mut Record) {
-        if let Some(previous) = self.path(id).filter(|path| at > path.invoked).cloned() {
+    /// Notes that a client has sent its request to `server`, for the first time or again.
+    pub fn on_attempt(&mut self, at: Time, id: OpId, server: NodeId, record: &mut Record) {
+        if let Some(previous) = self.path(id).filter(|path| path.attempt > 0).cloned() {
             self.on_failed_attempt(at, previous, record);
         }
-        if let Some(path) = self.path(id) {
-            path.is_retried = at > path.invoked;
-            let has_ended = |it: &Failure| {
-                !it.is_chance() && !matches!(it.circumstance, Circumstance::InFlight(_))
-            };
-            path.setback = path.latest.filter(has_ended).or(path.setback);
-        }
+        let Some(path) = self.path(id) else { return };
+        (path.attempt, path.waiting) = (path.attempt + 1, None);
+        let attempt = Attempt { request: id, number: path.attempt, server, sent: at };
+        record.shared.requests.add_attempt(attempt);
     }
 
     /// Returns the reason to blame for a lost message. Chance is not to blame if the receiver is
@@ -318,7 +225,7 @@ impl Tracker {
                 it.node == event.node && matches!(it.circumstance, Circumstance::Obstacle(..))
             });
         if !is_refusal {
-            path.latest = Some(Failure { is_retried: path.is_retried, ..event });
+            path.latest = Some(event);
         }
     }
 
@@ -360,7 +267,7 @@ impl Tracker {
         self.paused.remove(node);
         self.down.insert(node);
         for path in self.paths.iter_mut().filter(|path| path.holder == Some(node)) {
-            path.latest = path.latest.or(Some(path.event(at, node, Circumstance::Crashed)));
+            path.latest = path.latest.or(Some(Failure::new(at, node, Circumstance::Crashed)));
         }
     }
 
@@ -375,10 +282,4 @@ impl Tracker {
             self.paused.remove(node);
         }
     }
-}
-
-/// Returns the entry for the request `id`, which ended at `ended`, from a list in time order.
-pub(super) fn find<T: Copy>(entries: &[(Time, OpId, T)], id: OpId, ended: Time) -> Option<T> {
-    let later = &entries[entries.partition_point(|entry| entry.0 < ended)..];
-    later.iter().take_while(|entry| entry.0 == ended).find(|entry| entry.1 == id).map(|it| it.2)
 }

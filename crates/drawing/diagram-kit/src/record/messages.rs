@@ -2,8 +2,7 @@
 
 use crate::network::{Role, Transit};
 use figure::{KeyMessage, RunTarget};
-use machine::{Machine, NodeId, Time};
-use protocols::store::client::OpId;
+use machine::{Machine, NodeId, OpId, Time};
 use sim::{InFlightMessage, LossReason, SimEvent};
 
 /// The largest number of logged messages.
@@ -37,6 +36,11 @@ pub struct LoggedMessage<P> {
 }
 
 impl<P> LoggedMessage<P> {
+    /// Returns the time of arrival, unless the message is lost or still in flight.
+    pub fn arrival(&self) -> Option<Time> {
+        self.ended.filter(|_| self.loss.is_none())
+    }
+
     /// Returns the message for the painter of networks, which follows it.
     pub fn followed(&self, symbol: &'static str) -> Transit {
         let (ended, is_lost) =
