@@ -1,19 +1,20 @@
 //! The marks that a scripted request leaves in the main picture: the arrows along which its value
 //! travelled, and the contents of its reply slots. It also finds the lost messages.
 
-use super::gathering::{Gathering, Reply, is_write};
+use super::gathering::{Gathering, is_write};
 use diagram_kit::cast::{self, Fill, progress};
-use protocols::store::client::{Op, Outcome, Value};
+use i18n::tr;
+use machine::{NodeId, NodeSet, Time};
+use protocols::store::client::Outcome;
 use scene::{Color, Scene, TextStyle, metrics};
-use store_kit::cluster::{
-    ClusterMonitor, ClusterReport, LoggedMessage, Purpose, SHOWN_KEY, newest_value, text,
-};
+use sim::LossReason;
+use store_kit::cluster::{ClusterReport, LoggedMessage, Purpose, Reply, newest_value, text};
 use store_kit::row_traffic::RowTraffic;
 
 /// The width of the widest text that fits into a slot.
 const SLOT_TEXT_WIDTH: f32 = 11.0;
 
-fn link(message: &LoggedMessage) -> [machine::NodeId; 2] {
+fn link(message: &LoggedMessage) -> [NodeId; 2] {
     [message.from.min(message.to), message.from.max(message.to)]
 }
 
@@ -35,7 +36,8 @@ impl Gathering<'_> {
                 Purpose::Found(_) if !is_write => {
                     let is_awaited =
                         report.now < ended && self.request.ended_by(report.now).is_none();
-                    is_awaited || self.replies.iter().any(|reply| reply.message == Some(it))
+                    is_awaited
+                        || self.replies.iter().any(|reply| self.message_of(reply) == Some(it))
                 }
                 purpose => matches!(purpose, Purpose::Response(Outcome::Read(..))),
             };
@@ -53,30 +55,47 @@ impl Gathering<'_> {
         }
     }
 
-    /// Returns the first message that each link has lost by `now`.
-    pub fn first_losses(&self, now: machine::Time) -> Vec<&LoggedMessage> {
+    /// Returns the first message that each link has lost by `now`, for each reason.
+    pub fn first_losses(&self, now: Time) -> Vec<&LoggedMessage> {
         let mut lost: Vec<&LoggedMessage> = Vec::new();
         for it in self.messages.iter().filter(|it| it.loss.is_some() && it.ended <= Some(now)) {
-            if lost.iter().all(|earlier| link(earlier) != link(it)) {
+            if lost.iter().all(|earlier| (link(earlier), earlier.loss) != (link(it), it.loss)) {
                 lost.push(it);
             }
         }
         lost
     }
 
+    /// Names the fault that has stopped the request's first undelivered message, with all links or
+    /// replicas at which that fault has struck.
+    pub fn fault_label(&self, report: &ClusterReport<'_>) -> Option<String> {
+        let mut losses = self.first_losses(report.now);
+        let reason = losses.first()?.loss?;
+        losses.retain(|it| it.loss == Some(reason));
+        let count = losses.len();
+        Some(match reason {
+            LossReason::Random | LossReason::Dropped | LossReason::Full | LossReason::Queue => {
+                tr!("Loss on {count} link" | "Loss on {count} links" % count)
+            }
+            LossReason::Cut => tr!("Blocked on {count} link" | "Blocked on {count} links" % count),
+            LossReason::Down => {
+                let down: NodeSet = losses.iter().map(|it| it.to).collect();
+                let names = report.group(down);
+                tr!("{names} was down" | "{names} were down" % down.len())
+            }
+        })
+    }
+
     /// Returns the contents of the filled slots: the value that each member has confirmed or
-    /// reported. A slot is only shaded if its value is too long, or is no longer known.
-    pub fn slots(&self, report: &ClusterReport<'_>, monitor: &ClusterMonitor) -> Vec<cast::Value> {
+    /// reported. A slot is only shaded if its value is too long.
+    pub fn slots(&self, report: &ClusterReport<'_>) -> Vec<cast::Value> {
         let newest = newest_value(report.operations(), report.now);
-        let slot = |reply: &Reply<'_>| {
-            let value = self.value_of(reply, report, monitor);
+        let slot = |reply: &Reply| {
             let fits = |text: &String| {
                 metrics::text_width(text, TextStyle::new(13.0).font) <= SLOT_TEXT_WIDTH
             };
-            match (
-                value.map(|it| text::value_or(it, "–")).filter(fits),
-                value.is_some() && value == newest,
-            ) {
+            match (Some(text::value_or(reply.value, "–")).filter(fits), Some(reply.value) == newest)
+            {
                 (text, true) => cast::Value::new(text.unwrap_or_default(), Fill::Solid),
                 (Some(text), false) => cast::Value::new(text, Fill::Hollow),
                 (None, false) => {
@@ -85,41 +104,5 @@ impl Gathering<'_> {
             }
         };
         self.replies.iter().map(slot).collect()
-    }
-
-    fn value_of(
-        &self,
-        reply: &Reply<'_>,
-        report: &ClusterReport<'_>,
-        monitor: &ClusterMonitor,
-    ) -> Option<Value> {
-        match (self.request.op, reply.message.map(|it| it.purpose)) {
-            (Op::Write(_, value), _) | (_, Some(Purpose::Found(value))) => Some(value),
-            // The coordinator's own reply is not a message. Its present value is the one that it
-            // counted, unless it has handled a write or has crashed since.
-            (Op::Read(key), _) => {
-                let may_differ = report
-                    .record
-                    .messages
-                    .sent_during(machine::Time::ZERO, report.now)
-                    .iter()
-                    .any(|it| {
-                        let handled = if it.from == reply.from {
-                            Some(it.sent)
-                        } else {
-                            it.ended.filter(|_| it.to == reply.from && it.loss.is_none())
-                        };
-                        matches!(it.purpose, Purpose::Copy(_) | Purpose::Response(Outcome::Written))
-                            && handled.is_some_and(|at| (reply.at..=report.now).contains(&at))
-                    });
-                let has_crashed = report
-                    .record
-                    .outages(report.now)
-                    .iter()
-                    .any(|it| it.node == reply.from && it.from >= reply.at);
-                let present = monitor.snapshot().nodes[reply.from.index()].server.value;
-                (key == SHOWN_KEY && !may_differ && !has_crashed).then_some(present)
-            }
-        }
     }
 }

@@ -1,7 +1,7 @@
 //! Narrates the requests in terms of quorums.
 
 use super::diagram::cluster_config;
-use super::gathering::{Gathering, is_write};
+use super::gathering::Gathering;
 use super::params::{Params, QuorumKind};
 use super::phases;
 use super::replies::{self, UsedQuorums};
@@ -60,9 +60,7 @@ pub fn narrate(params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> V
         let mut own = vec![request.named(name)];
         own.extend(gathering);
         own.extend(narrator.retries(operation));
-        let analysis = params.texts.analysis();
-        let quorums = if is_write(operation) { &analysis.writes } else { &analysis.reads };
-        phases::narrate(settings, report, &Gathering::of(report, operation, quorums), &mut own);
+        phases::narrate(settings, report, &Gathering::of(report, operation), &mut own);
         cues.extend(own);
         if let Some(cue) = response {
             cues.push(remarks::append(cue, crash_remark(params, report, operation)));

@@ -191,7 +191,7 @@ impl Overlap<'_> {
             // The size depends on which replicas reply, so one empty slot stands for the rest.
             _ => quorum.members.len() + usize::from(!is_complete),
         };
-        let slots = gathering.map_or_default(|it| (needed, it.slots(report, context.monitor)));
+        let slots = gathering.map_or_default(|it| (needed, it.slots(report)));
         let (is_write, band) = (half == ABOVE, self.bands[half]);
         let labels = region_labels(context, quorum, is_write, needed);
         let region = Region { quorum, is_write, row, band, gathering, now: report.now, slots };
@@ -240,7 +240,7 @@ impl Overlap<'_> {
             .symbol("shared")
     }
 
-    /// Writes beside a client how long a slow request took and how many links lost its messages, if
+    /// Writes beside a client how long a slow request took and which fault stopped its messages, if
     /// there is room.
     fn explain_request(&self, scene: &mut Scene, gathering: &Gathering<'_>) {
         let (request, now) = (gathering.request, self.report.now);
@@ -261,10 +261,8 @@ impl Overlap<'_> {
         if room.w < NOTE_WIDTH_MIN {
             return;
         }
-        let count = gathering.first_losses(now).len();
         let above = Rect { y: room.y - NOTE_HEIGHT, ..room };
-        if count > 0 && is_free(scene, above) {
-            let lost = tr!("Loss on {count} link" | "Loss on {count} links" % count);
+        if let Some(lost) = gathering.fault_label(self.report).filter(|_| is_free(scene, above)) {
             let at = Point::new(
                 if before.w > after.w { room.right() } else { room.x },
                 above.center().y,

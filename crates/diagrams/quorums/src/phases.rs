@@ -17,7 +17,7 @@ fn key_messages<'a>(
 ) -> Vec<&'a LoggedMessage> {
     let request = gathering.request;
     let mut messages = report.request_messages(request);
-    messages.extend(gathering.replies.iter().filter_map(|it| it.message));
+    messages.extend(gathering.replies.iter().filter_map(|it| gathering.message_of(it)));
     machine::sort_by_key(&mut messages, |it| it.id);
     messages.dedup();
     // The first retry explains why the request goes on after a loss.

@@ -37,9 +37,7 @@ pub fn gatherings<'a>(
     let used =
         read.filter(|it| it.answered_by(report.now)).and_then(|it| UsedQuorums::of(report, it));
     let write = used.and_then(|used| begun().find(|it| it.id == used.write_id)).or(write);
-    let analysis = context.params.texts.analysis();
-    [(read, &analysis.reads), (write, &analysis.writes)]
-        .map(|(request, quorums)| Some(Gathering::of(report, request?, quorums)))
+    [read, write].map(|request| Some(Gathering::of(report, request?)))
 }
 
 /// Returns the read quorum and the write quorum of recent requests, or examples if there is no

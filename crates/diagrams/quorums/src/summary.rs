@@ -47,17 +47,27 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) {
         let columns = replicas.iter().enumerate().filter(|(_, id)| members.contains(**id));
         columns.map(|(index, _)| column(index)).reduce(Rect::union)
     };
-    for (members, label, band, (color, outline), shift) in [
-        (write, &WRITE_QUORUM, above, (Color::Blue, WRITE), 0.0),
-        (read, &READ_QUORUM, below, (Color::Cyan, READ), 0.14),
+    let analysis = context.params.texts.analysis();
+    let (has_read, has_write) = (analysis.reads.is_quorum(read), analysis.writes.is_quorum(write));
+    let incomplete_write = (!has_write).then(|| tr!("Too few replies for a write quorum"));
+    let incomplete_read = (!has_read).then(|| tr!("Too few replies for a read quorum"));
+    for (members, (label, incomplete), band, (color, outline), shift) in [
+        (write, (&WRITE_QUORUM, incomplete_write), above, (Color::Blue, WRITE), 0.0),
+        (read, (&READ_QUORUM, incomplete_read), below, (Color::Cyan, READ), 0.14),
     ] {
         let Some(columns) = span(members) else { continue };
         let region = Rect { y: row.y + shift * row.h, h: 0.86 * row.h, ..columns.inset(2.0, 0.0) };
-        scene.rect(region, 14.0, Style::fill(color).alpha(30));
         scene.rect(region, 14.0, outline);
         let width = region.w.max(0.6 * area.w);
         let x = (region.center().x - width / 2.0).min(area.right() - width).max(area.x);
-        draw_label(scene, Rect { x, w: width, ..band }, (label, &[]), text.heading.color(color));
+        let room = Rect { x, w: width, ..band };
+        // An author's name is for a whole quorum.
+        if let Some(incomplete) = incomplete {
+            scene.fit_text(room, &[incomplete, tr!("Too few replies")], text.label.color(color));
+        } else {
+            scene.rect(region, 14.0, Style::fill(color).alpha(30));
+            draw_label(scene, room, (label, &[]), text.heading.color(color));
+        }
     }
     let (shared, radius) = (read.intersection(write), (0.34 * column(0).w).min(0.25 * row.h));
     for (index, id) in replicas.iter().enumerate() {
@@ -70,10 +80,7 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) {
         true => tr!("No replica is in both quorums."),
         false => i18n::translate(OVERLAP.text),
     };
-    // A quorum that is still growing may yet reach the other.
-    let has_gathered =
-        shown.iter().flatten().filter_map(|it| it.operation).all(|it| it.answered_by(report.now));
-    if !shared.is_empty() || has_gathered && shown.iter().all(Option::is_some) {
+    if has_read && has_write {
         draw_wordings(scene, note, (&OVERLAP, &[wording]), text.label);
     }
     if let Some((formula, _)) = overlap::rule(context.params) {

@@ -390,3 +390,27 @@ fn a_filled_register_starts_with_the_first_value_on_every_replica() {
     assert_eq!(values(opening("quorums")), "1 1 1 1 1");
     assert_eq!(values(partly_stored_start()), "1 1 1 empty empty");
 }
+
+/// The script of the start: a write, and then a read.
+const SCRIPT: &str = "quorums?v=1&wb=never&clients=2&pace=manual&stored=on&filled=on&jitter=15%25\
+    &thrifty=on&timeout=2200ms&tries=10&len=5s&seed=143&ev=ic2-1@0.4,ic1-0@1";
+
+#[test]
+fn an_unfinished_write_names_the_replies_that_it_lacks_now_and_has_no_quorum() {
+    let link = format!("{SCRIPT}&loss=46%25&w=4&lat=30ms");
+    // C's confirmation arrives during the last attempt.
+    let reason = run(&link).reason().expect("a reason").text;
+    assert!(reason.contains("E has too few replies, and is waiting for B and D."), "{reason}");
+    assert!(!reason.contains("retry failed"), "{reason}");
+    let summary = main_picture(&mut run(&format!("{link}&panes=summary")));
+    assert!(has_text(&summary, "Too few replies for a write quorum"));
+    assert!(!has_text(&summary, "Write quorum"));
+}
+
+#[test]
+fn a_message_to_a_crashed_replica_is_no_loss_on_a_link() {
+    let mut figure = run(&format!("{SCRIPT}&crash=59&lat=75ms"));
+    figure.seek(machine::Time::ms(3_590));
+    let scene = main_picture(&mut figure);
+    assert!(has_text(&scene, "B was down") && !has_text(&scene, "Loss on 1 link"));
+}

@@ -64,7 +64,11 @@ impl<R> RequestLog<R> {
     }
 
     /// Returns the reports about an attempt up to `now`.
-    pub fn reports(&self, attempt: &Attempt, now: Time) -> impl DoubleEndedIterator<Item = &R> {
+    pub fn reports(
+        &self,
+        attempt: &Attempt,
+        now: Time,
+    ) -> impl DoubleEndedIterator<Item = &R> + use<'_, R> {
         let later = &self.reports[self.reports.partition_point(|it| it.0 < attempt.sent)..];
         let period = &later[..later.partition_point(|it| it.0 <= now)];
         let key = (attempt.request, attempt.number);

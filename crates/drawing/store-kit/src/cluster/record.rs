@@ -16,7 +16,7 @@ use std::ops::Deref;
 
 pub use diagram_kit::record::Outage;
 pub use events::{Notice, StoreEvent};
-pub use request::{AttemptReport, Circumstance, Failure, Hop, Origin, Request, Silence};
+pub use request::{AttemptReport, Circumstance, Failure, Hop, Origin, Reply, Request, Silence};
 pub(super) use writer::CHECK_INTERVAL;
 pub use writer::{HISTORY_MAX, RecordWriter};
 

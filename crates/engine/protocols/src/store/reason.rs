@@ -19,6 +19,9 @@ pub enum Reason {
     Executed(OpId, u32),
     /// The leader committed a write, because these servers store it.
     Committed(OpId, NodeSet),
+    /// The coordinator counted this server toward the quorum that a read asks, or that stores a write.
+    /// The server has reported or confirmed this value.
+    Counted(OpId, NodeId, Value),
     /// The coordinator completed a write, because this quorum has acknowledged it.
     Acknowledged(OpId, NodeSet),
     /// The server confirmed a write outside its group, so no other server will receive that write.

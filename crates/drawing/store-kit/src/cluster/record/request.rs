@@ -8,6 +8,7 @@ use super::Record;
 use crate::cluster::ClientOperation;
 use diagram_kit::record::Attempt;
 use machine::{NodeId, NodeSet, Time};
+use protocols::store::client::Value;
 use protocols::store::reason::{Obstacle, Source};
 use sim::LossReason;
 
@@ -16,10 +17,23 @@ use sim::LossReason;
 pub enum AttemptReport {
     /// The holder of a retried request now waits in this circumstance, or has ceased to wait.
     Waiting(Option<Box<Failure>>),
+    /// The server has counted a reply. A run records these only while it logs its messages.
+    Reply(Reply),
     /// The client has given the attempt up.
     Failed(Box<Failure>),
     /// The attempt has returned a value from this origin.
     Read(Origin),
+}
+
+/// A reply that a server has counted toward a quorum. It may be the server's own.
+#[derive(Clone, Copy, Debug)]
+pub struct Reply {
+    /// The time at which it was counted.
+    pub at: Time,
+    /// The replying server.
+    pub from: NodeId,
+    /// The value that it has reported or confirmed.
+    pub value: Value,
 }
 
 /// A request as far as it has happened at one time.
@@ -45,6 +59,29 @@ impl<'a> Request<'a> {
         self.record.requests.attempts(self.operation.id, self.operation.invoked, self.until)
     }
 
+    fn reports(self, attempt: &'a Attempt) -> impl DoubleEndedIterator<Item = &'a AttemptReport> {
+        self.record.requests.reports(attempt, self.until)
+    }
+
+    /// Returns the replies that the request's server counts, in their order. They outlast an attempt,
+    /// but a crash makes the server forget them, unless the request has had its quorum by `complete`.
+    pub fn replies(self, complete: Option<Time>) -> Vec<Reply> {
+        let until = complete.map_or(self.until, |at| at.min(self.until));
+        let (outages, mut replies) = (self.record.outages(until), Vec::<Reply>::new());
+        for attempt in self.attempts() {
+            let crash = outages.iter().rfind(|it| it.is_crash && it.node == attempt.server);
+            for report in self.reports(attempt) {
+                if let AttemptReport::Reply(reply) = report
+                    && (crash.map_or(Time::ZERO, |it| it.from)..=until).contains(&reply.at)
+                    && replies.iter().all(|earlier| earlier.from != reply.from)
+                {
+                    replies.push(*reply);
+                }
+            }
+        }
+        replies
+    }
+
     /// Returns true if the client is still waiting for its latest attempt.
     pub fn is_pending(self) -> bool {
         self.operation.ended != Some(self.until)
@@ -53,9 +90,9 @@ impl<'a> Request<'a> {
     /// Returns the attempts that have failed so far in a recorded circumstance.
     pub fn failures(self) -> impl DoubleEndedIterator<Item = (&'a Attempt, Failure)> {
         self.attempts().filter_map(move |attempt| {
-            self.record.requests.reports(attempt, self.until).find_map(|report| match report {
+            self.reports(attempt).find_map(|report| match report {
                 AttemptReport::Failed(failure) => Some((attempt, **failure)),
-                AttemptReport::Waiting(_) | AttemptReport::Read(_) => None,
+                _ => None,
             })
         })
     }
@@ -64,10 +101,11 @@ impl<'a> Request<'a> {
     /// waiting for replies.
     pub fn waiting(self) -> Option<(&'a Attempt, Failure)> {
         let attempt = self.attempts().next_back().filter(|_| self.is_pending())?;
-        match self.record.requests.reports(attempt, self.until).next_back()? {
-            AttemptReport::Waiting(waiting) => Some((attempt, **waiting.as_ref()?)),
-            AttemptReport::Failed(_) | AttemptReport::Read(_) => None,
-        }
+        let latest = self.reports(attempt).rev().find_map(|report| match report {
+            AttemptReport::Waiting(waiting) => Some(waiting),
+            _ => None,
+        });
+        Some((attempt, **latest?.as_ref()?))
     }
 
     /// Returns the attempt that explains why the request has no successful answer. It is the one
@@ -88,10 +126,9 @@ impl<'a> Request<'a> {
 
     /// Returns the origin of the value that a read has returned.
     pub fn origin(self) -> Option<Origin> {
-        let attempt = self.attempts().next_back()?;
-        match self.record.requests.reports(attempt, self.until).next_back()? {
+        match self.reports(self.attempts().next_back()?).next_back()? {
             AttemptReport::Read(origin) => Some(*origin),
-            AttemptReport::Waiting(_) | AttemptReport::Failed(_) => None,
+            _ => None,
         }
     }
 }

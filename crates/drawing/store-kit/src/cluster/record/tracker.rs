@@ -2,7 +2,9 @@
 //! which replies it waits for, or where its value came from.
 
 use super::Record;
-use super::request::{AttemptReport, Circumstance, Failure, Hop, Origin, Silence, is_chance};
+use super::request::{
+    AttemptReport, Circumstance, Failure, Hop, Origin, Reply, Silence, is_chance,
+};
 use diagram_kit::record::Attempt;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{ClientNote, OpId, Outcome, Value};
@@ -177,6 +179,10 @@ impl Tracker {
             Reason::Read(id, value, source) => {
                 let Some(path) = self.path(id) else { return };
                 path.origin = Some((value, Origin { at, node, source }));
+            }
+            Reason::Counted(id, from, value) => {
+                let Some(path) = self.path(id) else { return };
+                path.report(at, AttemptReport::Reply(Reply { at, from, value }), record);
             }
             Reason::Executed(id, index) if !self.is_first_or_repeated(id, index) => {}
             _ => record.reasons.push((at, node, reason)),

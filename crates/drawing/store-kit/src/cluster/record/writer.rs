@@ -16,6 +16,7 @@ use crate::cluster::text;
 use consistency::analysis::evidence::Event;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, WireMessage};
+use protocols::store::reason::Reason;
 use sim::{Observer, ProcessState, Recorder, SimEvent};
 
 /// The interval between the checks for convergence and for lost writes.
@@ -369,6 +370,7 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
         }
         self.record.shared.on_fault(at, event);
         match event {
+            SimEvent::Noted(_, Note::Reason(Reason::Counted(..))) if !self.logs_messages => {}
             SimEvent::Noted(node, Note::Reason(reason)) => {
                 self.state.requests.on_reason(at, *node, *reason, &mut self.record);
             }

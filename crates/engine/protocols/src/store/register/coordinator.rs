@@ -58,7 +58,13 @@ impl StepContext<'_> {
     /// Handles a server's reply in the query phase.
     pub(super) fn handle_answer(&mut self, from: NodeId, op: OpId, copy: VersionedValue) {
         let Ok(index) = self.find_pending(op) else { return };
-        let Phase::Query(answers) = &mut self.state.pending[index].phase else { return };
+        let PendingOp { phase: Phase::Query(answers), write, .. } = &mut self.state.pending[index]
+        else {
+            return;
+        };
+        if write.is_none() {
+            self.out.explain(Reason::Counted(op, from, copy.value));
+        }
         match answers.binary_search_by_key(&from, |(from, _)| *from) {
             Ok(known) => answers[known].1 = copy,
             Err(new) => answers.insert(new, (from, copy)),
@@ -72,9 +78,13 @@ impl StepContext<'_> {
         let Ok(index) = self.find_pending(op) else { return };
         // The version must match, because an attempt of this read before a crash may have written
         // back a different value.
-        if let Phase::Store(copy, stored) = &mut self.state.pending[index].phase
+        if let PendingOp { phase: Phase::Store(copy, stored), write, .. } =
+            &mut self.state.pending[index]
             && copy.version == version
         {
+            if write.is_some() {
+                self.out.explain(Reason::Counted(op, from, copy.value));
+            }
             stored.insert(from);
             self.advance(index);
         }
