@@ -10,6 +10,7 @@ use figure::{KeyMessage, RunTarget};
 use machine::Time;
 use protocols::store::client::{Key, Outcome};
 use scene::Target;
+use sim::LossReason;
 use store_kit::cluster::{ClusterReport, LoggedMessage, Purpose};
 
 /// The largest number of key messages into which a leg is divided, which limits its playing time.
@@ -23,8 +24,8 @@ pub struct Leg {
     pub ended: Time,
     /// The outcome that a reply carries. A request has none.
     pub reply: Option<Outcome>,
-    /// True if the message is lost on the client's link.
-    pub is_lost: bool,
+    /// The reason why the message does not reach the other end of the client's link.
+    pub loss: Option<LossReason>,
     /// The services that the message passes, from the client's side, for each parallel branch.
     pub routes: Vec<Vec<u8>>,
 }
@@ -69,28 +70,21 @@ impl Trip<'_> {
                     (None, reply.and_then(|reply| answerer(reply)).and_then(stop))
                 }
             };
-            let (target, is_lost) = (RunTarget::Message(it.id).into(), it.loss.is_some());
-            Some(Leg {
-                target,
-                sent: it.sent,
-                ended: it.ended?,
-                reply,
-                is_lost,
-                routes: to(service),
-            })
+            let (target, loss) = (RunTarget::Message(it.id).into(), it.loss);
+            Some(Leg { target, sent: it.sent, ended: it.ended?, reply, loss, routes: to(service) })
         };
         if !own.is_empty() {
             return own.iter().filter_map(logged).collect();
         }
         let leg = |sent, ended, reply, service| {
             let target = ChainTarget::Trip.into();
-            Leg { target, sent, ended, reply, is_lost: false, routes: to(service) }
+            Leg { target, sent, ended, reply, loss: None, routes: to(service) }
         };
         let arrival = self.answered.min(request.invoked + self.delay);
         let mut first = leg(request.invoked, arrival, None, stop((self.service, self.source)));
         let outages = report.record.outages(self.ended);
         if outages.iter().any(|it| it.is_crash && it.covers(report.receiver(request), arrival)) {
-            (first.is_lost, first.routes) = (true, to(Some(0)));
+            (first.loss, first.routes) = (Some(LossReason::Down), to(Some(0)));
         }
         vec![first, leg(self.answered, self.ended, request.outcome, Some(self.service))]
     }

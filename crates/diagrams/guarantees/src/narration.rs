@@ -171,8 +171,9 @@ impl TripNarrator<'_> {
     fn reply(&self) -> Option<Cue> {
         let Self { graph, report, trip } = *self;
         let cue = |kind, text: &str| Cue::new(kind, trip.answered, text).named(tr!("failure"));
+        let client = self.client();
         let is_refusal = |leg: &Leg| {
-            leg.reply == Some(Outcome::Refused) && !leg.is_lost && leg.ended == trip.ended
+            leg.reply == Some(Outcome::Refused) && leg.loss.is_none() && leg.ended == trip.ended
         };
         let failure = match (trip.request.op, trip.request.outcome?) {
             (_, Outcome::Written) => return None,
@@ -188,16 +189,21 @@ impl TripNarrator<'_> {
                 let fact = self.fact(FactKind::ServiceError, trip.service);
                 return Some(cue(CueKind::RequestFailed, &text).stating(fact));
             }
-            (_, Outcome::Refused) => cue(CueKind::RequestRefused, tr!("The request is refused.")),
+            (Op::Read(_), Outcome::Refused) => {
+                cue(CueKind::RequestRefused, &tr!("{client}'s read is refused."))
+            }
+            (Op::Write(..), Outcome::Refused) => {
+                cue(CueKind::RequestRefused, &tr!("{client}'s write is refused."))
+            }
             // The client reports no answer if any of its attempts has timed out.
             (Op::Read(_), _) if trip.legs(graph, report).last().is_some_and(is_refusal) => cue(
                 CueKind::RequestTimedOut,
-                tr!("An attempt has timed out, and the last is refused."),
+                &tr!("{client}'s read has timed out, and its retry is refused."),
             ),
-            (Op::Read(_), _) => cue(CueKind::RequestTimedOut, tr!("The request times out.")),
+            (Op::Read(_), _) => cue(CueKind::RequestTimedOut, &tr!("{client}'s read times out.")),
             // A service that fails a write reports an unknown outcome at once.
             (Op::Write(..), _) => {
-                cue(CueKind::WriteUnconfirmed, tr!("The write is not confirmed."))
+                cue(CueKind::WriteUnconfirmed, &tr!("{client}'s write is not confirmed."))
             }
         };
         // A service that was down is no cause if the request went on along another branch.

@@ -14,6 +14,7 @@ use protocols::store::client::{Key, Op, Outcome, Value};
 use scene::label::try_fit;
 use scene::number::duration;
 use scene::{Color, Hit, Rect, Scene, TextStyle};
+use sim::LossReason;
 use store_kit::cluster::client_box::{ClientBox, latest_operation};
 use store_kit::cluster::{ClientOperation, text};
 
@@ -33,6 +34,7 @@ pub struct Flight {
     link: Line,
     /// The share of the link that the message has covered, or `None` once it is lost.
     share: Option<f32>,
+    loss: Option<LossReason>,
     /// True if the client has sent the request again since.
     is_retried: bool,
     label: String,
@@ -52,7 +54,7 @@ fn links(layout: &Layout, room: Rect, leg: &Leg, route: &[u8]) -> Vec<Line> {
     if leg.reply.is_some() {
         links = links.iter().rev().map(|&(from, to)| (to, from)).collect();
     }
-    if let Some((from, to)) = links.last_mut().filter(|_| leg.is_lost) {
+    if let Some((from, to)) = links.last_mut().filter(|_| leg.loss.is_some()) {
         *to = from.lerp(*to, LOST_SHARE);
     }
     links
@@ -121,7 +123,7 @@ impl Lanes<'_> {
             let legs = trip.legs(self.canvas.graph, self.report);
             for (age, leg) in legs.iter().rev().filter(|leg| leg.sent <= now).enumerate() {
                 let is_waiting = age == 0 && leg.reply.is_none() && now < trip.answered;
-                let is_lost = leg.is_lost && leg.ended <= now;
+                let is_lost = leg.loss.is_some() && leg.ended <= now;
                 let is_retried = legs
                     .iter()
                     .any(|it| it.reply.is_none() && leg.sent < it.sent && it.sent <= now);
@@ -155,6 +157,7 @@ impl Lanes<'_> {
                             replied,
                             link,
                             share,
+                            loss: leg.loss,
                             is_retried,
                             label,
                         });
@@ -206,15 +209,29 @@ impl Lanes<'_> {
     }
 }
 
+/// Returns the labels of an undelivered message, with and without a retry. Each replica runs its own
+/// services, so a replica's crash stops a message before the first of them.
+fn loss_labels(loss: LossReason) -> [&'static str; 2] {
+    match loss {
+        LossReason::Random | LossReason::Dropped | LossReason::Full | LossReason::Queue => {
+            [tr!("lost, retried"), tr!("message" => "lost")]
+        }
+        LossReason::Cut => [tr!("blocked, retried"), tr!("message" => "blocked")],
+        LossReason::Down => [tr!("replica down, retried"), tr!("replica down")],
+    }
+}
+
 /// Draws the messages. A lost one is only a cross after a retry, or while its link is in use.
 pub fn draw_flights(flights: &[Flight], scene: &mut Scene) {
-    for Flight { message, client, link, share, is_retried, label, .. } in flights.iter().rev() {
+    for Flight { message, client, link, share, loss, is_retried, label, .. } in flights.iter().rev()
+    {
         let target = message.target.clone();
         if let Some(share) = share {
             let area = message.draw(scene, *link, *share);
             scene.add_hit(Hit::pointer_only(target, label, area));
             continue;
         }
+        let Some(loss) = *loss else { continue };
         let is_alone = flights.iter().all(|it| it.client != *client || it.share.is_none());
         let area = if is_alone && !is_retried {
             message.draw_lost(scene, *link)
@@ -225,11 +242,11 @@ pub fn draw_flights(flights: &[Flight], scene: &mut Scene) {
             // The label is on the side that faces away from the other clients.
             let outer = if (link.0.x < link.1.x) == (link.0.y < link.1.y) { 1.0 } else { -1.0 };
             let at = area.center().offset(0.0, outer * 24.0);
-            let texts =
-                [if *is_retried { tr!("lost, retried") } else { "" }, tr!("message" => "lost")];
+            let [retried, plain] = loss_labels(loss);
+            let texts = [if *is_retried { retried } else { "" }, plain];
             let style = TextStyle::new(13.0).bold().middle().color(Color::Red);
             try_fit(scene, scene.bounds(), at, &texts, style);
         }
-        scene.add_hit(Hit::pointer_only(target, tr!("message lost"), area).symbol(LOST));
+        scene.add_hit(Hit::pointer_only(target, text::loss(loss), area).symbol(LOST));
     }
 }

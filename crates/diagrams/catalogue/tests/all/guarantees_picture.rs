@@ -74,7 +74,7 @@ fn each_failure_slider_leaves_its_mark_at_the_result() {
     };
     for (key, value, mark) in [
         ("loss", "25%", "lost, retried"),
-        ("loss", "25%", "message lost"),
+        ("loss", "25%", "random loss"),
         ("crash", "42", "was down"),
         ("lat", "10ms", "wrote 2 in 22 ms"),
     ] {
@@ -149,4 +149,20 @@ fn a_read_of_a_register_that_was_never_written_is_described_in_words() {
 fn a_longer_cache_lifetime_gives_more_stale_reads_up_to_the_sliders_end() {
     let stale = ["2.5s", "3.5s", "5s"].map(|it| means(&format!("{ID}?pace=manual&cache={it}"))[1]);
     assert!(stale[0] + 1.0 < stale[1] && stale[1] + 1.0 < stale[2], "{stale:?}");
+}
+
+#[test]
+fn a_request_to_a_crashed_replica_is_not_called_lost_and_its_failure_names_its_client() {
+    let mut figure =
+        run("guarantees?v=1&chain=gateway:99.9%25,cache,store&cache=1500ms&down=1s&timeout=200ms\
+         &tries=5&pace=manual&values=ordered&jitter=0%25&len=3s&panes=stage&crash=47&store=causal\
+         &ev=ic1-1@0.6,ic2-0@0.9,ic1-1@1.1,ic2-0@1.3");
+    figure.seek(Time::ms(2_300));
+    let texts = crate::helpers::texts(&draw(&mut figure, 0, SIZES[0]));
+    assert!(texts.iter().any(|it| it.starts_with("replica down")), "{texts:?}");
+    assert!(!texts.iter().any(|it| it.starts_with("lost")), "{texts:?}");
+    let cues = figure.narration().cues;
+    for start in ["Client 1's write is refused.", "Client 2's read times out."] {
+        assert!(cues.iter().any(|cue| cue.text.starts_with(start)), "{start}: {cues:?}");
+    }
 }
