@@ -274,7 +274,7 @@ fn a_write_without_enough_confirmations_has_a_partial_quorum_and_no_overlap() {
     figure.seek(machine::Time::ms(450));
     let scene = main_picture(&mut figure);
     assert_eq!([enclosed(&scene, "write-quorum"), enclosed(&scene, "read-quorum")], ["A", "AB"]);
-    assert!(!has_text(&scene, "in both") && has_text(&scene, "Loss on 2 links"));
+    assert!(!has_text(&scene, "in both") && has_text(&scene, "Blocked on 2 links"));
 }
 
 #[test]
