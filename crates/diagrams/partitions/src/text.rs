@@ -108,7 +108,8 @@ pub fn role(server: &raft::State) -> String {
     match server.role() {
         Role::Leader => tr!("Leader in term {term}"),
         Role::Follower => tr!("Follower in term {term}"),
-        _ => tr!("Candidate in term {term}"),
+        Role::PreCandidate => tr!("Pre-vote for term {term}", term = server.ballot_term()),
+        Role::Candidate => tr!("Candidate in term {term}"),
     }
 }
 

@@ -170,8 +170,8 @@ fn state_symbol(node: &ProcessView) -> &'static str {
         (ProcessStatus::Crashed, _) => "crashed",
         (ProcessStatus::Paused, _) => "paused",
         (ProcessStatus::Running, Role::Leader) => "leader",
-        (ProcessStatus::Running, Role::Candidate) => "candidate",
-        (ProcessStatus::Running, _) => "replica",
+        (ProcessStatus::Running, Role::PreCandidate(_) | Role::Candidate) => "candidate",
+        (ProcessStatus::Running, Role::Peer | Role::Follower) => "replica",
     }
 }
 

@@ -8,7 +8,7 @@ use figure::RunTarget;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Process, ProcessDisk, Timer, Value};
 use scene::Scene;
-use sim::{BlockedLinks, ProcessState};
+use sim::{BlockedLinks, LossReason, ProcessState};
 
 /// The state of a cluster at one time.
 pub struct Snapshot {
@@ -23,9 +23,9 @@ pub struct Snapshot {
     /// The links that are cut.
     pub blocked_links: BlockedLinks,
     /// The messages in flight, in no particular order.
-    pub in_flight: Vec<InFlightView>,
+    pub in_flight: Vec<RecentMessage>,
     /// The messages that were recently delivered or lost, in the order of their ends.
-    pub ended_messages: Vec<EndedMessage>,
+    pub ended_messages: Vec<RecentMessage>,
 }
 
 impl Default for Snapshot {
@@ -53,13 +53,13 @@ impl Snapshot {
         self.nodes.extend(NodeSet::first(world.size()).iter().map(|id| process_view(run, id)));
         self.blocked_links.clone_from(world.blocked_links());
         self.in_flight.clear();
-        self.in_flight.extend(world.in_flight_messages().map(|flight| InFlightView {
+        self.in_flight.extend(world.in_flight_messages().map(|flight| RecentMessage {
             id: flight.id.0,
             ends: (flight.from, flight.to),
             sent: flight.sent,
-            due: flight.apparent_due(world.now()),
+            ended: flight.apparent_due(world.now()),
             is_held: flight.is_held(),
-            will_be_lost: flight.loss.is_some(),
+            loss: flight.loss,
             kind: store::kind::<S>(&flight.msg),
         }));
         // A held link collects heartbeats without limit, which would crowd out the other messages.
@@ -67,12 +67,13 @@ impl Snapshot {
             !(it.is_held && matches!(it.kind, MessageKind::Heartbeat | MessageKind::Gossip))
         });
         self.ended_messages.clear();
-        self.ended_messages.extend(run.trail().messages().map(|message| EndedMessage {
+        self.ended_messages.extend(run.trail().messages().map(|message| RecentMessage {
             id: message.id.0,
             ends: (message.from, message.to),
             sent: message.sent,
             ended: message.ended,
-            lost: message.lost.is_some(),
+            is_held: false,
+            loss: message.lost,
             kind: store::kind::<S>(&message.msg),
         }));
     }
@@ -112,7 +113,7 @@ impl Snapshot {
         has_token: &dyn Fn(&Transit, MessageKind) -> bool,
     ) -> Vec<Transit> {
         let is_notable = |(it, kind): &(Transit, MessageKind)| {
-            (it.is_lost || it.ended > self.at)
+            (it.loss.is_some() || it.ended > self.at)
                 && (!self.is_routine(*kind, it.ends, it.sent)
                     || scene.beat.key_messages.contains(&RunTarget::Message(it.id).into()))
         };
@@ -125,15 +126,14 @@ impl Snapshot {
 
     /// Returns each message in the role of a routine one, with its kind.
     fn messages(&self) -> impl Iterator<Item = (Transit, MessageKind)> {
-        let in_flight = self.in_flight.iter().map(|it| {
-            // A message that is due now is still in flight.
-            (it.id, it.ends, it.sent, it.due.max(self.at + Time::us(1)), it.will_be_lost, it.kind)
-        });
-        let ended = self.ended_messages.iter().filter(|it| it.ended <= self.at);
-        let ended = ended.map(|it| (it.id, it.ends, it.sent, it.ended, it.lost, it.kind));
-        let transit = |(id, ends, sent, ended, is_lost, kind)| {
+        // A message that is due now is still in flight.
+        let soon = self.at + Time::us(1);
+        let in_flight =
+            self.in_flight.iter().map(move |it| RecentMessage { ended: it.ended.max(soon), ..*it });
+        let ended = self.ended_messages.iter().copied().filter(|it| it.ended <= self.at);
+        let transit = |RecentMessage { id, ends, sent, ended, loss, kind, .. }| {
             let (role, symbol) = (network::Role::Routine, store::message_symbol(kind));
-            (Transit { id, ends, sent, ended, is_lost, role, symbol }, kind)
+            (Transit { id, ends, sent, ended, loss, role, symbol }, kind)
         };
         in_flight.chain(ended).map(transit)
     }
@@ -187,48 +187,21 @@ pub struct ProcessView {
     pub receiver: NodeId,
 }
 
-/// A message in flight.
+/// A message that is in flight, or was recently delivered or lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct InFlightView {
+pub struct RecentMessage {
     /// The message id.
     pub id: u32,
     /// The sender and the receiver.
     pub ends: (NodeId, NodeId),
     /// The send time.
     pub sent: Time,
-    /// The time at which the message will arrive, or be lost halfway, at its average speed so far.
-    pub due: Time,
+    /// The time of arrival or loss. For a message in flight, it follows from the average speed so far.
+    pub ended: Time,
     /// True if the message waits for the release of its link.
     pub is_held: bool,
-    /// True if the message will be lost.
-    pub will_be_lost: bool,
-    /// The kind of message.
-    pub kind: MessageKind,
-}
-
-impl InFlightView {
-    /// Returns the fraction of its path that the message has covered at `now`. A message that will
-    /// be lost gets only halfway.
-    pub fn progress(&self, now: Time) -> f32 {
-        let delay = self.due.saturating_sub(self.sent).as_us().max(1) as f32;
-        let elapsed = now.saturating_sub(self.sent).as_us() as f32 / delay;
-        elapsed * if self.will_be_lost { 0.5 } else { 1.0 }
-    }
-}
-
-/// A message that was delivered or lost.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct EndedMessage {
-    /// The message id.
-    pub id: u32,
-    /// The sender and the receiver.
-    pub ends: (NodeId, NodeId),
-    /// The send time.
-    pub sent: Time,
-    /// The time of arrival or loss.
-    pub ended: Time,
-    /// True if the message was lost.
-    pub lost: bool,
+    /// The reason for which the message was lost, or is certain to be lost.
+    pub loss: Option<LossReason>,
     /// The kind of message.
     pub kind: MessageKind,
 }
@@ -260,7 +233,7 @@ fn process_view<S: ObservableStore>(run: &Run<S>, id: NodeId) -> ProcessView {
         None => {}
     }
     let has_timer = !run.setup().has_manual_elections
-        && matches!(server.role, Role::Follower | Role::Candidate);
+        && matches!(server.role, Role::Follower | Role::PreCandidate(_) | Role::Candidate);
     let election_timer =
         run.setup().machine.server.election_timer().filter(|_| has_timer).and_then(
             |(timer, longest)| {

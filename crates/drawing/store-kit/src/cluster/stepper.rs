@@ -88,7 +88,7 @@ impl<S: ObservableStore> Adapter<Cluster<S>> for StoreAdapter<S> {
 
     fn votes(cluster: &Cluster<S>, world: &World<S>, server: NodeId) -> usize {
         let state = store::server(world, server);
-        let candidate = state.filter(|it| S::server_view(it).role == Role::Candidate);
+        let candidate = state.filter(|it| S::server_view(it).role.is_campaigning());
         let quorum = candidate.and_then(|it| cluster.server.log_view(it)?.quorum);
         quorum.map_or(0, |(votes, _)| votes)
     }

@@ -195,10 +195,20 @@ pub enum Role {
     Peer,
     /// A follower of a leader.
     Follower,
+    /// A server that asks whether it would win the election of this term, without entering it.
+    PreCandidate(u32),
     /// A candidate in an election.
     Candidate,
     /// A leader.
     Leader,
+}
+
+impl Role {
+    /// Returns true if the server asks for votes or for pre-votes.
+    #[must_use]
+    pub fn is_campaigning(self) -> bool {
+        matches!(self, Self::PreCandidate(_) | Self::Candidate)
+    }
 }
 
 /// The kinds of message. Each kind has its own symbol.

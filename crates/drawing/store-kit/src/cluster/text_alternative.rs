@@ -31,7 +31,7 @@ pub fn text_alternative(
         let is_stale = is_stale(snapshot, analysis, id);
         vec![
             names.name(id),
-            role_name(index < snapshot.servers, node).to_owned(),
+            describe_role(index < snapshot.servers, node),
             if node.server.has_value {
                 text::register(SHOWN_KEY, node.server.value)
             } else {
@@ -104,6 +104,14 @@ fn listed(servers: NodeSet) -> String {
     servers.iter().map(marked).collect::<Vec<_>>().join(", ")
 }
 
+/// Like [`role_name`], but names the term of a pre-vote, which differs from the server's own.
+pub fn describe_role(is_server: bool, node: &ProcessView) -> String {
+    match (node.status, node.server.role) {
+        (ProcessStatus::Running, Role::PreCandidate(term)) => tr!("pre-vote for term {term}"),
+        _ => role_name(is_server, node).to_owned(),
+    }
+}
+
 /// Returns the word for a process's role, or for its status if it is not running.
 pub fn role_name(is_server: bool, node: &ProcessView) -> &'static str {
     match (node.status, node.server.role) {
@@ -112,6 +120,7 @@ pub fn role_name(is_server: bool, node: &ProcessView) -> &'static str {
         (ProcessStatus::Running, _) if !is_server => tr!("client"),
         (ProcessStatus::Running, Role::Peer) => tr!("replica"),
         (ProcessStatus::Running, Role::Follower) => tr!("follower"),
+        (ProcessStatus::Running, Role::PreCandidate(_)) => tr!("pre-vote"),
         (ProcessStatus::Running, Role::Candidate) => tr!("candidate"),
         (ProcessStatus::Running, Role::Leader) => tr!("leader"),
     }

@@ -41,7 +41,7 @@ pub fn candidates(input: &ViewInput<'_>) -> NodeSet {
         })
     };
     let is_shown = |id: &NodeId| {
-        snapshot.nodes[id.index()].server.role == Role::Candidate
+        snapshot.nodes[id.index()].server.role.is_campaigning()
             && !has_leader(*id)
             && (can_win(snapshot, *id) || is_first(*id))
     };

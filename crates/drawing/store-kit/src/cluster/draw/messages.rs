@@ -2,13 +2,14 @@
 
 use super::large_cluster::LargeCluster;
 use super::{ViewInput, message_symbol};
-use crate::cluster::store::{self, MessageKind};
+use crate::cluster::store::MessageKind;
 use crate::cluster::{LoggedMessage, Purpose, episode};
 use diagram_kit::cast;
 use diagram_kit::network::{Role, Transit};
 use figure::RunTarget;
 use machine::NodeId;
 use scene::Scene;
+use sim::LossReason;
 
 /// The largest number of tokens with a text in steady traffic. People follow about four moving things.
 const TEXTS_MAX: usize = 4;
@@ -61,7 +62,7 @@ impl LargeCluster<'_> {
     /// Returns the role of a message that the reader should follow. It needs room to be a token.
     fn role_of_followed(&self, message: &Transit) -> Role {
         let lacks_room = self.layout.radius < TOKEN_RADIUS_MIN
-            || message.is_lost
+            || message.loss.is_some()
                 && (self.is_cramped() || self.area.is_narrow() && !self.input.is_scripted);
         if lacks_room { Role::Watched } else { Role::Followed }
     }
@@ -69,7 +70,7 @@ impl LargeCluster<'_> {
     /// Returns true if a partition has just stopped a message of steady traffic, which leaves a cross.
     fn has_just_been_blocked(&self, message: &Transit, kind: MessageKind) -> bool {
         let ViewInput { snapshot, message_window, is_scripted, .. } = *self.input;
-        message.is_lost
+        message.loss == Some(LossReason::Cut)
             && !is_scripted
             && (message.ended..message.ended + message_window / 14).contains(&snapshot.at)
             && !snapshot.is_routine(kind, message.ends, message.sent)
@@ -77,8 +78,8 @@ impl LargeCluster<'_> {
 
     fn is_followed(&self, message: &Transit, kind: MessageKind) -> bool {
         let (snapshot, (from, to)) = (self.input.snapshot, message.ends);
-        let is_blocked = message.is_lost && snapshot.blocked_links.is_blocked(from, to);
-        if message.ended <= snapshot.at && message.is_lost {
+        let is_blocked = message.loss.is_some() && snapshot.blocked_links.is_blocked(from, to);
+        if message.ended <= snapshot.at && message.loss.is_some() {
             let has_newest = |id| Some(self.node(id).server.value) == self.input.newest;
             return is_blocked
                 && kind == MessageKind::Append
@@ -91,7 +92,7 @@ impl LargeCluster<'_> {
             && kind == MessageKind::Append
             && self.episode_losses.iter().any(|it| (it.from, it.to) == (from, to));
         let is_hidden = |id: NodeId| {
-            self.node(id).server.role == store::Role::Candidate && !self.candidates.contains(id)
+            self.node(id).server.role.is_campaigning() && !self.candidates.contains(id)
         };
         let is_subject = match kind {
             // The votes of rival candidates are too many to label.

@@ -11,6 +11,7 @@ use super::zones::LOG_HEIGHT;
 use super::{elections, server, state_symbol, target};
 use crate::cluster::snapshot::{ProcessStatus, ProcessView};
 use crate::cluster::store::{EntryContent, Role};
+use crate::cluster::text_alternative::{describe_role, role_name};
 use diagram_kit::cast::{self, Fill, Value};
 use diagram_kit::parts::label::{labelled_box, try_fit};
 use diagram_kit::parts::text::attributes;
@@ -179,13 +180,16 @@ impl LargeCluster<'_> {
             (_, Role::Leader) if node.log.is_none() => (tr!("holder"), Color::Ink),
             _ if self.is_captioned_leader(scene, id) => return,
             (_, Role::Leader) => (tr!("leader"), Color::Ink),
-            _ if self.candidates.contains(id) => (tr!("candidate"), Color::Ink),
+            _ if self.candidates.contains(id) => (role_name(true, node), Color::Ink),
             _ if !server.has_value && !server.version.is_empty() => (&*server.version, Color::Ink),
             _ => return,
         };
         let long = match (&node.log, server.role) {
             _ if node.status != ProcessStatus::Running || self.layout.radius < TERM_RADIUS_MIN => {
                 None
+            }
+            (_, Role::PreCandidate(_)) if self.candidates.contains(id) => {
+                Some(describe_role(true, node))
             }
             (Some(log), Role::Leader | Role::Candidate) if self.is_contested(id) => {
                 Some(attributes(&[word, &term_label(log, log.term)]))
@@ -257,11 +261,12 @@ impl LargeCluster<'_> {
                 side.contains(id) && 2 * side.intersection(voters).len() <= voters.len()
             })
         {
-            let text = tr!("{count} uncommitted", count = log.last - log.commit);
-            if let Some(rect) =
-                self.draw_tag(scene, (id, self.log_direction(id)), &text, Color::Ink)
-            {
-                let hit = Hit::pointer_only(target(self.input.names, id), text, rect);
+            let text =
+                tr!("{count} uncommitted entry"
+                    | "{count} uncommitted entries" % log.last - log.commit);
+            let tag = |it| self.draw_tag(scene, (id, self.log_direction(id)), it, Color::Ink);
+            if let Some(rect) = [&text, tr!("uncommitted")].into_iter().find_map(tag) {
+                let hit = Hit::pointer_only(target(self.input.names, id), &text, rect);
                 scene.add_hit(hit.symbol(state_symbol(node)));
             }
         }
@@ -278,10 +283,12 @@ impl LargeCluster<'_> {
             && node.server.role == Role::Leader
             && log.entries.last().is_some_and(|it| matches!(it.content, EntryContent::Write(..)));
         let (title, color) = if self.candidates.contains(id) {
-            (
-                tr!("{received} of {count} vote" | "{received} of {count} votes" % needed),
-                Color::Gray,
-            )
+            let votes = if node.server.role == Role::Candidate {
+                tr!("{received} of {count} vote" | "{received} of {count} votes" % needed)
+            } else {
+                tr!("{received} of {count} pre-vote" | "{received} of {count} pre-votes" % needed)
+            };
+            (votes, Color::Gray)
         } else if is_writing {
             (
                 tr!("{received} of {count} copy" | "{received} of {count} copies" % needed),

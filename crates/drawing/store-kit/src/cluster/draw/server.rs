@@ -4,7 +4,7 @@ use super::{ViewInput, state_symbol, target};
 use crate::cluster::snapshot::{ProcessStatus, ProcessView};
 use crate::cluster::store::{NEVER_WRITTEN, Role, SHOWN_KEY};
 use crate::cluster::text;
-use crate::cluster::text_alternative::{role_name, situation};
+use crate::cluster::text_alternative::{describe_role, situation};
 use diagram_kit::cast::{Fill, Node, Side, Status, Value};
 use diagram_kit::network::{Actor, Body, NodeBody};
 use diagram_kit::parts::text::{attributes, name, replica};
@@ -84,7 +84,7 @@ pub fn add_value_hit(input: &ViewInput<'_>, scene: &mut Scene, rect: Rect, id: N
 
 /// Marks a candidate that has no room for a word about its role.
 pub fn draw_candidate_mark(scene: &mut Scene, (at, radius): (Point, f32), node: &ProcessView) {
-    if (node.status, node.server.role) == (ProcessStatus::Running, Role::Candidate) {
+    if node.status == ProcessStatus::Running && node.server.role.is_campaigning() {
         scene.circle(at, radius + ROLE_GAP, Style::stroke(Color::Ink, 1.5).dashed());
     }
 }
@@ -104,8 +104,8 @@ fn describe_state(node: &ProcessView) -> String {
     let server = &node.server;
     let role = match (node.status, server.role) {
         (ProcessStatus::Running, Role::Peer) => tr!("running"),
-        (ProcessStatus::Running, _) => role_name(true, node),
-        _ => return role_name(true, node).to_owned(),
+        (ProcessStatus::Running, _) => &describe_role(true, node),
+        (ProcessStatus::Crashed | ProcessStatus::Paused, _) => return describe_role(true, node),
     };
     let value = text::register(SHOWN_KEY, server.value);
     if server.version_needs_label {

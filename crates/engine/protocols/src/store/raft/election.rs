@@ -4,8 +4,18 @@
 use super::{
     Ballot, Mechanism, Message, Note, Raft, RaftEffects, Role, State, StateMachine, Term, Timer,
 };
+use crate::store::evidence::Evidence;
 use crate::store::reason::Reason;
 use machine::{NodeId, NodeSet};
+
+impl<S: StateMachine> State<S> {
+    /// Returns the term for which the server asks for votes. A pre-vote asks about the next term
+    /// without entering it.
+    #[must_use]
+    pub fn ballot_term(&self) -> Term {
+        if self.role == Role::PreCandidate { self.disk.term + 1 } else { self.disk.term }
+    }
+}
 
 impl<S: StateMachine> Raft<S> {
     /// Starts a pre-vote or an election, because no leader was heard from for an election timeout
@@ -39,8 +49,7 @@ impl<S: StateMachine> Raft<S> {
         let log = &state.disk.log;
         let (last_index, last_term) = (log.last_index(), log.last_term());
         let is_pre_vote = role == Role::PreCandidate;
-        // A pre-vote asks about the next term without entering it.
-        let term = if is_pre_vote { state.disk.term + 1 } else { state.disk.term };
+        let term = state.ballot_term();
         let ballot = Ballot { term, last_index, last_term };
         out.note(if is_pre_vote {
             Note::StartedPreVote { term }
@@ -73,6 +82,9 @@ impl<S: StateMachine> Raft<S> {
             "an election quorum must intersect every election quorum and every commit quorum"
         );
         state.responders.insert(from);
+        if state.role == Role::Candidate {
+            self.report(Evidence::Votes(state.disk.term, state.responders), out);
+        }
         let members = state.members();
         if members.votes_in(state.responders) < self.election_quorum_in(members) {
             return;
@@ -104,6 +116,7 @@ impl<S: StateMachine> Raft<S> {
             );
             if state.disk.voted_for.is_none() {
                 out.note(Note::Voted { term: ballot.term, candidate: from });
+                self.report(Evidence::Voted(ballot.term, from, !is_up_to_date(state, ballot)), out);
                 state.disk.voted_for = Some(from);
                 state.bump_version();
             }
@@ -150,6 +163,9 @@ impl<S: StateMachine> Raft<S> {
         }
         if state.role == Role::Leader {
             self.clear_leader_state(state, out);
+        }
+        if state.role != Role::Follower {
+            self.report(Evidence::Resigned, out);
         }
         state.role = Role::Follower;
         state.leader = None;

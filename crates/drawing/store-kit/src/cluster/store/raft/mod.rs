@@ -182,9 +182,14 @@ impl ObservableStore for Raft {
     fn has_converged(&self, goal: &raft::Index, servers: &Servers<'_, Self>) -> bool {
         // A server that is no longer a member receives no entries.
         let latest = running_servers(self, servers).max_by_key(|(_, state)| state.commit_index());
-        let members = latest.map_or_default(|(_, state)| state.members());
-        running_servers(self, servers)
-            .all(|(node, state)| state.commit_index() >= *goal || !members.is_member(node))
+        let Some((_, latest)) = latest else { return true };
+        let mut members =
+            running_servers(self, servers).filter(|(node, _)| latest.members().is_member(*node));
+        members.all(|(_, state)| {
+            // Without one of Raft's mechanisms, an index does not determine the applied state.
+            let lags = self.disabled.is_none() && state.commit_index() < latest.commit_index();
+            state.commit_index() >= *goal && (lags || state.store().has_values_of(latest.store()))
+        })
     }
 
     fn holds_write(ghost: &RaftGhost, data: ServerData<'_, Self>, (id, ..): Write) -> bool {
@@ -209,7 +214,8 @@ impl ObservableStore for Raft {
     fn server_view(state: &State) -> ServerView {
         let role = match state.role() {
             raft::Role::Follower => Role::Follower,
-            raft::Role::PreCandidate | raft::Role::Candidate => Role::Candidate,
+            raft::Role::PreCandidate => Role::PreCandidate(state.ballot_term()),
+            raft::Role::Candidate => Role::Candidate,
             raft::Role::Leader => Role::Leader,
         };
         let (term, commit) = (state.term(), state.commit_index());
