@@ -91,7 +91,7 @@ impl Disruption {
     pub fn headline(self, report: &ClusterReport<'_>) -> Headline {
         let acknowledged =
             tr!("{count} write acknowledged"
-                | "{count} writes acknowledged" % report.total().writes);
+                | "{count} writes acknowledged" % report.shown_total().writes);
         let (title, sentence) = match self {
             Self::TwoLeaders([(old, old_term), (new, new_term)], open) => {
                 let (old, new) = (report.name(old), report.name(new));
@@ -113,7 +113,7 @@ impl Disruption {
                 );
             }
             Self::OpenWrite(write, None) => {
-                let total = report.total();
+                let total = report.shown_total();
                 let counts = tr!(
                     "The store answered {answered} of {count} request."
                         | "The store answered {answered} of {count} requests." % total.begun(),

@@ -12,7 +12,7 @@ use figure::panes::Label;
 use i18n::tr;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Color, Hit, Point, Rect, Scene, Style, Typography};
-use store_kit::cluster::ClusterReport;
+use store_kit::cluster::{ClusterReport, draw_fault_note};
 
 const PARTITION: Label = Label { id: "partition", text: tr!(const "A partition happens") };
 const FORCED: Label = Label { id: "partition-note", text: tr!(const "It is not a choice.") };
@@ -37,6 +37,8 @@ const RULE_WIDTH: f32 = 136.0;
 /// store, unless a run is too long.
 pub fn draw(chosen: Mode, reports: [Option<ClusterReport<'_>>; 2], scene: &mut Scene) {
     let (area, text) = (summary::area(scene), scene.typography());
+    let own = reports.iter().flatten().next();
+    let area = own.map_or(area, |report| draw_fault_note(report, area, scene));
     let cause_height = (area.h * 0.16).max(text.heading.font.size + text.label.font.size + 15.0);
     let [top, _, zones] =
         area.rows([Fixed(cause_height), Fixed((area.h * 0.12).max(30.0)), Share(1.0)], 0.0);

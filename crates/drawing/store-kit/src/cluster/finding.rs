@@ -2,7 +2,9 @@
 
 use super::analysis::{ClientOperation, Tally, connectivity_at};
 use super::config::Run;
+use super::elections::Elections;
 use super::explanation::explain_failure;
+use super::record::{Failure, StoreEvent};
 use super::report::ClusterReport;
 use super::store::ObservableStore;
 use super::text;
@@ -96,7 +98,7 @@ impl StoreFinding {
 
     /// Returns the result.
     pub fn headline(self, report: &ClusterReport<'_>) -> Headline {
-        let (linearizable, total) = (report.linearizability(), report.total());
+        let (linearizable, total) = (report.linearizability(), report.shown_total());
         let answered = total.answered;
         let (tone, title, sentence) = match self {
             Self::NotLinearizable { at, read, earlier } => {
@@ -111,11 +113,13 @@ impl StoreFinding {
             }
             Self::NotAvailable(last) => {
                 // A history without an answer is linearizable, but says nothing about the store.
-                let is_tested = linearizable.holds_or_waits() && answered > 0;
-                let sentence = report.noting_open_requests(describe_failures(total, is_tested));
-                let is_cut = |at| connectivity_at(report.record, at).is_partitioned;
-                let is_past = !is_cut(report.now)
-                    && report.is_stopped_by_partition(&report.operations()[last]);
+                let is_tested = linearizable.holds_or_waits() && report.total().answered > 0;
+                let request = &report.operations()[last];
+                let remarks = describe_missing_leader(report, request).into_iter();
+                let sentence = remarks
+                    .fold(describe_failures(total, is_tested), |text, it| with_remark(text, &it));
+                let sentence = report.noting_open_requests(sentence);
+                let is_past = has_recovered(report) && report.is_stopped_by_partition(request);
                 let title = if is_past {
                     tr!("Not available until the heal")
                 } else {
@@ -291,7 +295,6 @@ impl ClusterReport<'_> {
     /// Returns the time at which the messages around an event at `at` have arrived. It precedes
     /// the next request, response, fault, repair or new leader, and does not depend on `now`.
     pub fn settled_after(&self, at: Time) -> Time {
-        use super::record::StoreEvent::BecameLeader;
         use diagram_kit::record::EventKind::{
             ConnectivityChanged, Crashed, Noted, Paused, Released, Restarted, Resumed,
         };
@@ -302,7 +305,7 @@ impl ClusterReport<'_> {
             it.at > at
                 && matches!(
                     it.kind,
-                    Noted(BecameLeader(_))
+                    Noted(StoreEvent::BecameLeader(_))
                         | ConnectivityChanged
                         | Crashed
                         | Paused
@@ -352,6 +355,33 @@ fn length(text: &str) -> usize {
     let mut plain = text.to_owned();
     scene::id_marks::unmark(&mut plain);
     plain.chars().count()
+}
+
+/// Returns true if the network has healed, and a request or an election has succeeded since.
+fn has_recovered(report: &ClusterReport<'_>) -> bool {
+    let (heal, now) = (connectivity_at(report.record, report.now), report.now);
+    let is_later_success =
+        |it: &ClientOperation| it.answered_by(now) && it.ended.is_some_and(|at| at > heal.at);
+    let won_by = |at| Elections::of(report.record, at).won;
+    !heal.is_partitioned
+        && (report.operations().iter().any(is_later_success) || won_by(now) > won_by(heal.at))
+}
+
+/// Returns remarks on a request that has found no leader, if none has been elected at all.
+fn describe_missing_leader(report: &ClusterReport<'_>, request: &ClientOperation) -> Vec<String> {
+    let failure = report.failure(request).filter(Failure::is_leaderless);
+    let Some(failure) = failure.filter(|_| Elections::of(report.record, report.now).won == 0)
+    else {
+        return Vec::new();
+    };
+    let mut notes = report.record.notes_until(report.now);
+    let delay = match notes.find(|it| matches!(it.2, StoreEvent::StartedElection(_))) {
+        None => Some(tr!("No election has started.").to_owned()),
+        Some((at, ..)) => (at > failure.at).then(|| {
+            tr!("The first election began only at {at} s.", at = number::seconds(at.as_us(), 2))
+        }),
+    };
+    [tr!("No leader has been elected.").to_owned()].into_iter().chain(delay).collect()
 }
 
 /// Describes the read `later`, which contradicts the finished operation `earlier`.

@@ -76,13 +76,14 @@ impl<'a> Narrator<'a> {
         let count = self.replicas;
         let cue =
             |text| Cue::new(CueKind::Introduction, Time::ZERO, text).about(self.all_servers());
-        let mut events = self.report.record.events.iter();
-        match events
-            .find(|event| matches!(event.kind, EventKind::Noted(StoreEvent::BecameLeader(_))))
-        {
-            Some(first) => cue(tr!("One replica starts without a leader."
+        let first = |is_wanted: fn(&StoreEvent) -> bool| {
+            self.report.record.notes_until(Time::MAX).find(|it| is_wanted(it.2)).map(|it| it.0)
+        };
+        let elected = first(|it| matches!(it, StoreEvent::BecameLeader(_)));
+        match elected.or_else(|| first(|it| matches!(it, StoreEvent::StartedElection(_)))) {
+            Some(at) => cue(tr!("One replica starts without a leader."
                 | "{count} replicas start without a leader." % count))
-            .until(first.at),
+            .until(at),
             None if self.is_scripted => cue(self
                 .with_owners(tr!("One replica waits for requests."
                     | "{count} replicas wait for requests." % count))),

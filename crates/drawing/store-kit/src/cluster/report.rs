@@ -91,6 +91,14 @@ impl<'a> ClusterReport<'a> {
         total
     }
 
+    /// Like [`Self::total`], but without the write that prepares a script, which pictures omit.
+    pub fn shown_total(&self) -> Tally {
+        let mut total = Tally::default();
+        let shown = self.operations().iter().filter(|it| !it.is_preparation());
+        shown.for_each(|operation| total.count(operation, self.now));
+        total
+    }
+
     /// Returns true if a process had crashed or been paused by `now`.
     pub fn has_crash_or_pause(&self) -> bool {
         let is_crash_or_pause =

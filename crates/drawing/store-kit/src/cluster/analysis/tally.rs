@@ -97,7 +97,7 @@ impl Tally {
                 (None, tr!("waiting for an answer"))
             }
             (false, false) if self.answered == 0 && self.lost_in_network > 0 => {
-                (None, tr!("requests are lost"))
+                (None, tr!("no answers"))
             }
             (false, false) if self.answered == 0 => (None, tr!("no requests yet")),
             // This side served every request correctly, so the other sides show the store's choice.

@@ -3,6 +3,7 @@
 use super::ClusterReport;
 use crate::cluster::analysis::{ClientOperation, Tally};
 use crate::cluster::elections::Elections;
+use crate::cluster::record::EventKind;
 use consistency::analysis::statistics::percentile;
 use figure::Metric;
 use figure::metric::us;
@@ -34,6 +35,11 @@ impl ClusterReport<'_> {
         let oldest = stale.clone().map(|stale| stale.lag).max();
         let versions = stale.map(|stale| f64::from(stale.versions)).reduce(f64::max);
         let count = |id, label, count: u32| Metric::count(id, label, count.into());
+        // A request that finds its replica down is not lost by the network.
+        let astray = match self.record.events.iter().any(|it| it.kind == EventKind::Crashed) {
+            true => tr!("requests lost or sent to a crashed replica"),
+            false => tr!("requests lost in the network"),
+        };
         let mut metrics = vec![
             answered_share("availability-larger", tr!("availability, larger side"), larger),
             answered_share("availability-smaller", tr!("availability, smaller side"), smaller),
@@ -48,7 +54,7 @@ impl ClusterReport<'_> {
                 .note(tr!("of {total}", total = total.reads)),
             count("lost", tr!("acknowledged writes lost"), self.lost_writes().len() as u32)
                 .note(tr!("of {total}", total = total.writes)),
-            count("astray", tr!("requests lost in the network"), total.lost_in_network),
+            count("astray", astray, total.lost_in_network),
             Metric::s("oldest", tr!("maximum staleness"), oldest).decimals(2),
             Metric::new("versions", tr!("maximum versions behind"), versions),
         ];

@@ -69,10 +69,17 @@ impl ClusterReport<'_> {
         let total = self.total();
         let loss_note = match total.lost_in_network {
             0 => String::new(),
-            count => tr!(
+            count if !self.record.outages(self.now).iter().any(|it| it.is_crash) => tr!(
                 "{count} more was lost on the way between client and replica, and does not count \
                  against the store."
                     | "{count} more were lost on the way between client and replica, and do not \
+                       count against the store."
+                        % count
+            ),
+            count => tr!(
+                "{count} more found its replica down or was lost on the way, and does not count \
+                 against the store."
+                    | "{count} more found their replicas down or were lost on the way, and do not \
                        count against the store."
                         % count
             ),
