@@ -128,21 +128,24 @@ impl LeafNetwork<'_> {
             try_fit(scene, gap, right, &[&took], text.anchor(Anchor::Start));
             let room = gap.split_left(middle.x - reach - gap.x).0;
             if !std::mem::replace(&mut is_explained, true) && self.layout.is_plain() {
-                scene.fit_text(room, self.purpose(hop, source).as_slice(), text.end());
+                scene.fit_text(room, &self.purpose(hop, source), text.end());
             }
         }
     }
 
-    /// Returns the reason for a read's round trip. The choice for partitions replaces the generic
-    /// store's leader with a quorum, which also changes the time of a read without a partition.
-    fn purpose(&self, hop: &LoggedMessage, source: Source) -> Option<&'static str> {
+    /// Returns the wordings of the reason for a read's round trip. The choice for partitions replaces
+    /// the generic store's leader with a quorum, which also changes its reads without a partition.
+    fn purpose(&self, hop: &LoggedMessage, source: Source) -> Vec<&'static str> {
         let (settings, replay) = (&self.tree.at.params.values, self.moment.replay);
         let class = leaf::ALL[self.index].applied_to(settings.switches());
         if [hop.from, hop.to].iter().any(|it| replay.is_leader(*it, hop.sent)) {
-            return Some(tr!("asks leader"));
+            return vec![tr!("asks leader")];
         }
         let is_generic = source != Source::MainRun || settings.is_generic();
-        (is_generic && class == PA_EC).then_some(tr!("PA has no leader"))
+        match is_generic && class == PA_EC {
+            true => vec![tr!("This store has no leader"), tr!("asks a quorum")],
+            false => Vec::new(),
+        }
     }
 
     /// Draws the wait for the latest read, on a bar that `full` fills. Below it is a note, or else

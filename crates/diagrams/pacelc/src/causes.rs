@@ -140,12 +140,6 @@ impl Causes<'_> {
             );
             return Some(Cause::new(fact, sentence).rests_on(at));
         }
-        // A product that acknowledges from memory can lose a write in a crash, without an election.
-        let is_crash =
-            report.record.outages(report.now).iter().any(|it| it.is_crash && it.from == at);
-        if is_crash && self.params.values.has_product() {
-            return None;
-        }
         if let Some((promoted, primary)) = self.failover_before(at) {
             let sentence = tr!(
                 "A failover at {time} s made {primary} the primary. The old primary acknowledged \

@@ -5,6 +5,7 @@ use super::class::DuringPartition;
 use super::diagram::{Pacelc, discards_writes};
 use super::followed::{has_failed, is_read, typical_read};
 use super::params::Params;
+use super::random_faults::RandomFault;
 use super::requests::{Phase, Phases, Tally};
 use super::{headline, reason};
 use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason};
@@ -231,6 +232,33 @@ impl<'a> PacelcOutcome<'a> {
         2 * report.side_of(report.receiver(request), request.invoked).len() <= report.servers()
     }
 
+    /// Returns the random fault that has made a request fail, if there is one.
+    pub fn fault_of(&self, request: &ClientOperation) -> Option<RandomFault> {
+        RandomFault::of(self.at.report.record, self.at.report.failure(request)?)
+    }
+
+    /// Returns the random faults that have made requests of the chosen cards fail, if the result
+    /// is about failures.
+    pub fn random_fault(&self) -> Option<RandomFault> {
+        use Finding as F;
+        let is_relevant = match self.finding {
+            F::NoLeader | F::Failures(_) | F::StaleReads | F::Unanswered | F::NoReads => true,
+            F::ReadLatency(_) => self.tallies[0].median_fails,
+            F::LostWrites(_) | F::NotLinearizable(_) | F::BlockedWrite(_) | F::Request(_) => false,
+        };
+        let faults = [self.tallies[0], self.tallies[1], self.otherwise].map(|it| it.fault);
+        let fault = faults.into_iter().flatten().reduce(RandomFault::and);
+        fault.filter(|_| is_relevant)?.enabled_by(&self.at.params.values)
+    }
+
+    /// Returns true if a request has failed because a partition has cut off its replica.
+    pub fn fails_by_partition(&self, request: &ClientOperation) -> bool {
+        has_failed(request)
+            && self.is_cut_off(request)
+            && !request.lost_in_network
+            && self.fault_of(request).is_none()
+    }
+
     /// Returns true if a request began on a minority side, or at a running replica whose side had
     /// lost its majority through crashes.
     pub fn lacks_majority(&self, request: &ClientOperation) -> bool {
@@ -299,7 +327,11 @@ impl Outcome for PacelcOutcome<'_> {
 
     /// No setting is to blame for a request that the partition alone would have made fail.
     fn explanation(&self) -> Option<Explanation> {
-        self.explain(self.request().filter(|it| has_failed(it) && !self.is_cut_off(it))?)
+        let request = self.request().filter(|it| has_failed(it) && !self.is_cut_off(it));
+        request.and_then(|it| self.explain(it)).or_else(|| {
+            let cure = Some(self.random_fault()?.cure());
+            Some(Explanation { cause: headline::caption(self), cure })
+        })
     }
 
     fn caption(&self) -> String {

@@ -7,18 +7,22 @@ use super::causes::ReadPath;
 use super::class::{self, DuringPartition};
 use super::finding::{Finding, PacelcOutcome};
 use super::followed::{has_failed, is_read, typical_read};
-use super::requests::{Phase, Share};
-use figure::{Headline, Tone, sentences};
+use super::random_faults::RandomFault;
+use super::requests::{Phase, Tally};
+use figure::{Headline, Measurement, Tone, sentences};
 use i18n::tr;
 use machine::{NodeSet, Time};
 use scene::number;
-use store_kit::cluster::with_remark;
+use store_kit::cluster::{ClientOperation, with_remark};
 
 /// Returns the result. A forked run that pays the price of its choices is named after its class.
 pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
     let (settings, mut headline) = (&outcome.at.params.values, plain_headline(outcome));
-    let has_price =
-        matches!(outcome.finding, Finding::Failures(Phase::Partitioned) | Finding::StaleReads);
+    let fault = outcome.random_fault();
+    let has_price = outcome.finding == Finding::StaleReads
+        || outcome.finding == Finding::Failures(Phase::Partitioned)
+            && (fault.is_none() || cut_off(outcome).is_some());
+    headline.sentence = with_remark(headline.sentence, fault.map_or("", RandomFault::sentence));
     if settings.is_forked() && has_price {
         headline.title = tr!("Your store is {class}", class = class::name(settings.switches()));
         headline.tone = Tone::Measured;
@@ -28,13 +32,6 @@ pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
 
 fn plain_headline(outcome: &PacelcOutcome<'_>) -> Headline {
     let ([healthy, partitioned], report) = (outcome.tallies, &outcome.at.report);
-    let otherwise =
-        outcome.otherwise.median_text().map(|median| match outcome.otherwise.median_fails {
-            true => typical_read_failed(),
-            false if outcome.has_single_read() => tr!("Otherwise, the read took {median}."),
-            false => tr!("Otherwise, a typical read took {median}."),
-        });
-    let otherwise = otherwise.as_deref().unwrap_or_default();
     let (title, sentence, verdict) = match outcome.finding {
         Finding::LostWrites(_) => {
             let sentence =
@@ -46,17 +43,23 @@ fn plain_headline(outcome: &PacelcOutcome<'_>) -> Headline {
                 0 => tr!("Not available"),
                 _ => tr!("Not available, stale reads"),
             };
-            let remark = match outcome.choice {
-                DuringPartition::Consistent => otherwise,
-                DuringPartition::Available => tr!("The store is PA: it can be inconsistent."),
+            let failures = partition_failures(outcome);
+            let sentence = match outcome.choice {
+                DuringPartition::Consistent => with_other_branch(failures, outcome),
+                DuringPartition::Available if outcome.random_fault().is_some() => failures,
+                DuringPartition::Available => {
+                    with_remark(failures, tr!("The store is PA: it can be inconsistent."))
+                }
             };
-            (title, with_remark(partition_failures(outcome), remark), "available")
+            (title, sentence, "available")
         }
         Finding::NoLeader => (tr!("No leader is elected"), healthy_failures(outcome), "available"),
         Finding::Failures(_) => (tr!("Not available"), healthy_failures(outcome), "available"),
-        Finding::StaleReads => {
-            (tr!("Not consistent"), with_remark(stale_reads(outcome), otherwise), "linearizable")
-        }
+        Finding::StaleReads => (
+            tr!("Not consistent"),
+            with_other_branch(stale_reads(outcome), outcome),
+            "linearizable",
+        ),
         Finding::NotLinearizable(at) => {
             let at = number::seconds(at.as_us(), 2);
             let sentence =
@@ -86,6 +89,29 @@ fn plain_headline(outcome: &PacelcOutcome<'_>) -> Headline {
     Headline::new(Tone::Violated, title, sentence).explained_by(verdict)
 }
 
+/// Adds the read without a partition to a sentence. In a short run, or if that read has failed, a
+/// random fault needs the room.
+fn with_other_branch(sentence: String, outcome: &PacelcOutcome<'_>) -> String {
+    let is_disturbed = outcome.random_fault().is_some();
+    match outcome.otherwise.typical_read() {
+        _ if is_disturbed && outcome.at.params.values.is_short() => sentence,
+        Measurement::Value(_) if outcome.has_single_read() => {
+            let median = outcome.otherwise.typical_read();
+            with_remark(sentence, &tr!("Otherwise, the read took {median}."))
+        }
+        median @ Measurement::Value(_) => {
+            let long = tr!("Otherwise, a typical read took {median}.");
+            let text = with_remark(sentence.clone(), &long);
+            match text == sentence {
+                true => with_remark(sentence, &tr!("Else, a typical read took {median}.")),
+                false => text,
+            }
+        }
+        Measurement::Failed if !is_disturbed => with_remark(sentence, &typical_read_failed()),
+        Measurement::Failed | Measurement::Unfinished => sentence,
+    }
+}
+
 /// The partition may have interrupted that read, so the sentence names only its start.
 fn typical_read_failed() -> String {
     tr!("A typical read that began outside a partition failed.").to_owned()
@@ -93,7 +119,7 @@ fn typical_read_failed() -> String {
 
 fn no_reads(outcome: &PacelcOutcome<'_>) -> Headline {
     let (settings, report) = (&outcome.at.params.values, &outcome.at.report);
-    let (answered, requests) = (report.total().answered, report.total().begun());
+    let (answered, requests) = (report.shown_total().answered, report.shown_total().begun());
     let has_requests = settings.is_scenario() && requests > 0;
     let only_writes = has_requests && !report.operations().iter().any(is_read);
     if report.now < settings.length && !only_writes {
@@ -113,57 +139,65 @@ fn no_reads(outcome: &PacelcOutcome<'_>) -> Headline {
     }
 }
 
+/// Returns the tally of a phase, the number of its requests, and true if some are still open.
+fn failures(outcome: &PacelcOutcome<'_>, phase: Phase) -> (Tally, usize, bool) {
+    let tally = outcome.tallies[usize::from(phase == Phase::Partitioned)];
+    let open = outcome.open_requests(phase).count();
+    (tally, tally.requests + open, open > 0)
+}
+
 fn partition_failures(outcome: &PacelcOutcome<'_>) -> String {
-    let (tally, open) = (outcome.tallies[1], outcome.open_requests(Phase::Partitioned).count());
-    let (part, whole) = (tally.failed, tally.requests + open);
-    match tally.failed_share() {
-        Share::Count(..) => {
-            let sentence = tr!("During the partition, {part} of {count} request failed."
-                | "During the partition, {part} of {count} requests failed." % whole);
-            if open > 0 { outcome.at.report.noting_open_requests(sentence) } else { sentence }
-        }
-        Share::Percent(share) => {
-            tr!("During the partition, {part} of {whole} requests failed (weighted {share}).")
-        }
+    let (tally, whole, has_open) = failures(outcome, Phase::Partitioned);
+    let (part, share) = (tally.failed, Measurement::share(tally.failure_rate));
+    if tally.is_weighted(tally.requests) {
+        return tr!(
+            "During the partition, {part} of {whole} requests failed (time-weighted {share})."
+        );
     }
+    let sentence = tr!("During the partition, {part} of {count} request failed."
+        | "During the partition, {part} of {count} requests failed." % whole);
+    if has_open { outcome.at.report.noting_open_requests(sentence) } else { sentence }
 }
 
 /// A partition that begins later can still make such a request fail.
 fn healthy_failures(outcome: &PacelcOutcome<'_>) -> String {
-    let (tally, open) = (outcome.tallies[0], outcome.open_requests(Phase::Healthy).count());
-    let (part, whole) = (tally.failed, tally.requests + open);
-    match tally.failed_share() {
-        Share::Count(..) => {
+    let (tally, whole, has_open) = failures(outcome, Phase::Healthy);
+    let (part, share) = (tally.failed, Measurement::share(tally.failure_rate));
+    let (Tally { failed, .. }, begun, _) = failures(outcome, Phase::Partitioned);
+    match (part, failed, tally.is_weighted(tally.requests)) {
+        (0, 1.., _) => partition_failures(outcome),
+        (_, 1.., true) => tr!(
+            "Requests failed outside a partition ({part} of {whole}, time-weighted {share}) and \
+             during one ({failed} of {begun})."
+        ),
+        (_, 1.., false) => tr!(
+            "Requests failed outside a partition ({part} of {whole}) and during one ({failed} of \
+             {begun})."
+        ),
+        (_, 0, true) => tr!(
+            "{part} of {whole} requests that began outside a partition failed (time-weighted {share})."
+        ),
+        (_, 0, false) => {
             let sentence = tr!("{part} of {count} request that began outside a partition failed."
                 | "{part} of {count} requests that began outside a partition failed." % whole);
-            if open > 0 { outcome.at.report.noting_open_requests(sentence) } else { sentence }
-        }
-        Share::Percent(share) => {
-            tr!(
-                "{part} of {whole} requests that began outside a partition failed (weighted {share})."
-            )
+            if has_open { outcome.at.report.noting_open_requests(sentence) } else { sentence }
         }
     }
 }
 
 fn stale_reads(outcome: &PacelcOutcome<'_>) -> String {
     let tally = outcome.tallies[1];
-    let (part, answered) = (tally.stale, tally.reads);
-    match tally.stale_share() {
-        Share::Count(..) => {
-            tr!("During the partition, {part} of {count} answered read was stale."
-                | "During the partition, {part} of {count} answered reads were stale." % answered)
-        }
-        Share::Percent(share) if tally.failed > 0 => {
-            tr!(
-                "During the partition, {part} of {answered} answered reads were stale (weighted {share})."
-            )
-        }
-        Share::Percent(share) => {
-            let open = outcome.open_requests(Phase::Partitioned).filter(|it| is_read(it));
-            let whole = answered + open.count();
-            tr!("During the partition, {part} of {whole} reads were stale (weighted {share}).")
-        }
+    let (part, answered, share) = (tally.stale, tally.reads, Measurement::share(tally.stale_rate));
+    if !tally.is_weighted(answered) {
+        tr!("During the partition, {part} of {count} answered read was stale."
+            | "During the partition, {part} of {count} answered reads were stale." % answered)
+    } else if tally.failed > 0 {
+        tr!("During the partition, {part} of {answered} answered reads were stale (time-weighted \
+             {share}).")
+    } else {
+        let open = outcome.open_requests(Phase::Partitioned).filter(|it| is_read(it));
+        let whole = answered + open.count();
+        tr!("During the partition, {part} of {whole} reads were stale (time-weighted {share}).")
     }
 }
 
@@ -185,13 +219,18 @@ fn read_latency(median: Time, outcome: &PacelcOutcome<'_>) -> Headline {
         .explained_by("linearizable")
 }
 
-/// Lists the replicas on a minority side at which requests have failed, if there are any.
-pub fn cut_off(outcome: &PacelcOutcome<'_>) -> Option<String> {
+/// Lists the replicas on a minority side at which the partition has made requests fail, if any.
+fn cut_off(outcome: &PacelcOutcome<'_>) -> Option<String> {
     let report = &outcome.at.report;
-    let failed =
-        outcome.requests(Phase::Partitioned).filter(|it| has_failed(it) && outcome.is_cut_off(it));
+    let failed = outcome.requests(Phase::Partitioned).filter(|it| outcome.fails_by_partition(it));
     let homes: NodeSet = failed.map(|it| report.receiver(it)).collect();
     (!homes.is_empty()).then(|| report.group(homes))
+}
+
+/// Returns a sentence about those replicas, which follows one about other failures.
+pub fn cut_off_remark(outcome: &PacelcOutcome<'_>) -> Option<String> {
+    let replicas = cut_off(outcome)?;
+    Some(tr!("Requests also fail at {replicas}, which the partition cuts off."))
 }
 
 /// Returns the end of the last failure on the side with a majority, if that side has confirmed a
@@ -206,17 +245,33 @@ fn majority_recovery(outcome: &PacelcOutcome<'_>) -> Option<Time> {
 /// Returns the caption, which has one sentence for each branch of the tree.
 pub fn caption(outcome: &PacelcOutcome<'_>) -> String {
     let failed = || outcome.requests(Phase::Partitioned).filter(|it| has_failed(it));
+    let fault = outcome.random_fault().map(RandomFault::sentence);
     let first = match outcome.finding {
-        Finding::Failures(Phase::Partitioned) if failed().all(|it| outcome.is_cut_off(it)) => {
+        Finding::Failures(Phase::Partitioned)
+            if failed().all(|it| outcome.fails_by_partition(it)) =>
+        {
             let replicas = cut_off(outcome).unwrap_or_default();
-            tr!("The partition cuts off {replicas}, so requests fail there.")
+            let first = tr!("The partition cuts off {replicas}, so requests fail there.");
+            if let Some(fault) = fault {
+                return sentences(&first, fault);
+            }
+            first
+        }
+        Finding::Failures(Phase::Partitioned)
+            if failed().all(|it| outcome.lacks_majority(it))
+                && failed().any(|it| !outcome.is_cut_off(it)) =>
+        {
+            tr!("Crashes leave no side with a majority, and requests fail.").to_owned()
+        }
+        Finding::Failures(Phase::Partitioned) | Finding::Unanswered if let Some(fault) = fault => {
+            return sentences(fault, &cut_off_remark(outcome).unwrap_or_default());
+        }
+        Finding::Failures(Phase::Partitioned) if failed().all(|it| outcome.is_cut_off(it)) => {
+            tr!("During the partition, requests fail on the minority side.").to_owned()
         }
         Finding::Failures(Phase::Partitioned) if let Some(at) = majority_recovery(outcome) => {
             let at = number::seconds(at.as_us(), 1);
             tr!("Requests fail on the minority side, and until {at} s on both sides.")
-        }
-        Finding::Failures(Phase::Partitioned) if failed().all(|it| outcome.lacks_majority(it)) => {
-            tr!("Crashes leave no side with a majority, and requests fail.").to_owned()
         }
         Finding::Failures(Phase::Partitioned) if outcome.otherwise.have_all_failed() => {
             return tr!("Requests fail during the partition, but also without it.").to_owned();
@@ -231,22 +286,22 @@ pub fn caption(outcome: &PacelcOutcome<'_>) -> String {
             return cause.sentence;
         }
         Finding::Request(finding) => return finding.caption(&outcome.at.report),
-        _ => return headline(outcome).sentence,
+        _ => return sentences(&plain_headline(outcome).sentence, fault.unwrap_or_default()),
     };
     let [healthy, partitioned] = [outcome.otherwise, outcome.tallies[1]];
-    if outcome.finding == Finding::StaleReads && partitioned.failed > 0 {
-        let failures = match outcome.choice {
-            DuringPartition::Available => {
-                tr!("A request fails only if a message is lost or its replica is down.")
-            }
-            DuringPartition::Consistent => {
-                tr!("Writes can still fail there, because the store is PC.")
-            }
-        };
-        return sentences(&first, failures);
+    // With this finding, no request of the partition has failed at a running replica.
+    if outcome.finding == Finding::StaleReads && (partitioned.failed > 0 || fault.is_some()) {
+        let failures = tr!("Requests fail only where a message is lost or a replica is down.");
+        return sentences(&first, fault.unwrap_or(failures));
     }
-    let Some(median) = healthy.median_text() else { return first };
-    let read = typical_read(outcome.requests(Phase::Healthy));
+    let median = healthy.typical_read();
+    if median == Measurement::Unfinished {
+        return first;
+    }
+    // The time of a retried read consists mostly of timeouts, whatever its path.
+    let is_direct =
+        |read: &&ClientOperation| outcome.at.report.request(read).attempts().count() == 1;
+    let read = typical_read(outcome.requests(Phase::Healthy)).filter(is_direct);
     let second = match read.and_then(|read| outcome.causes().path(read)) {
         _ if healthy.median_fails => typical_read_failed(),
         _ if healthy.stale > 0 => {

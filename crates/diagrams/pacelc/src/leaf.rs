@@ -172,15 +172,17 @@ impl Card {
             draw_label(scene, room, (&self.leaf.title, &[]), style);
             return;
         }
-        let ([long, short], names) = (self.titles(settings), self.names(settings));
+        let ([long, short], names) =
+            (self.titles(settings.is_short(), settings), self.names(settings));
         let wordings = [&long, &short, names[0], names[1], class::name(self.class)];
         let first = if settings.is_short() && !has_band { 2 } else { 0 };
         scene.fit_text(room, &wordings[first..], style);
     }
 
-    /// Returns the long and the short name of the choice, with its letters or its class.
-    fn titles(&self, settings: &Settings) -> [String; 2] {
-        let class = match class::name(self.class).split_once('/').filter(|_| settings.is_short()) {
+    /// Returns the long and the short name of the choice, with its own letters if `is_half`, and
+    /// otherwise with its class.
+    pub fn titles(&self, is_half: bool, settings: &Settings) -> [String; 2] {
+        let class = match class::name(self.class).split_once('/').filter(|_| is_half) {
             Some((first, _)) if self.leaf.partitioned => first,
             Some((_, second)) => second,
             None => class::name(self.class),
@@ -198,7 +200,8 @@ impl Card {
             Source::ControlRun => tr!("Measured with the same requests and the other choice."),
             Source::Outdated => tr!("Still measuring with the present settings."),
         };
-        let label = sentences(&self.describe(&self.titles(settings)[0]), origin);
+        let label =
+            sentences(&self.describe(&self.titles(settings.is_short(), settings)[0]), origin);
         // The consistent leaf of a partition can have stale reads only with low latency.
         let allows_stale = self.leaf.partitioned && self.class == PC_EL;
         let label = sentences(&label, if allows_stale { translate(PC_EL_CAVEAT) } else { "" });
@@ -228,7 +231,7 @@ impl Card {
         let [price, other] = self.quantities(full);
         let (tally, note) = (self.tally, TextStyle::new(13.0).muted());
         let is_outdated = self.source == Source::Outdated;
-        let median = tally.median_read.map(Time::as_us);
+        let median = tally.median_read.filter(|_| !tally.median_fails).map(Time::as_us);
         let earlier = scene.ghosts.value(self.leaf.id, median).map(Time::us);
         scene.line(Point::new(area.x, area.y), Point::new(area.right(), area.y), HAIRLINE);
         if self.hides_meters {
@@ -281,8 +284,8 @@ impl Card {
     /// Returns the card's title with the values of its meters.
     fn describe(&self, title: &str) -> String {
         let [first, second] = self.quantities(Time::ZERO).map(|quantity| {
-            let [unit, _] = quantity.names(self.tally);
-            tr!("number and unit" => "{number} {unit}", number = quantity.text(self.tally))
+            let (number, [unit, ..]) = quantity.texts(self.tally);
+            tr!("number and unit" => "{number} {unit}")
         });
         tr!("{title}: {first}, {second}.")
     }

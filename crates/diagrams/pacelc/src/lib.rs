@@ -17,6 +17,7 @@
 //! - `followed` picks the requests that the picture follows, and `narration` describes them.
 //! - `leaf_runs` gives those requests to the store of each leaf, and `replay` records one such run.
 //! - `causes` words the recorded causes of requests, and `reason` answers "Why?".
+//! - `random_faults` finds the message loss and the crashes behind failed requests.
 //! - `tree` draws the panes: `summary` has the questions, and `leaf`, `meter` and `products` a card.
 //! - `moment` picks a leaf's time, and `network`, `layout` and `annotations` draw its run then.
 //! - `table` lists all stores, and `text_alternative` the stores or the leaves.
@@ -46,6 +47,7 @@ mod narration;
 mod network;
 mod params;
 mod products;
+mod random_faults;
 mod reason;
 mod replay;
 mod requests;

@@ -1,7 +1,8 @@
 //! A *meter*: one measurement on a leaf's card, as a number above a bar or a row of marks.
 
-use super::requests::{self, Tally};
+use super::requests::Tally;
 use super::target::PacelcTarget;
+use figure::Measurement;
 use i18n::tr;
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
@@ -14,8 +15,6 @@ pub const GOOD_REQUEST: Style = Style::fill(Color::Line);
 pub const MARKS: usize = 10;
 /// The height below which a meter has no marks, and only a thin bar.
 const ROW_ROOM_MIN: f32 = 26.0;
-/// The width from which a meter has the long wording of its name.
-const LONG_NAME_WIDTH: f32 = 170.0;
 
 /// The quantity that a meter shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -29,46 +28,59 @@ pub enum Quantity {
 }
 
 impl Quantity {
+    fn measurement(self, tally: Tally) -> Measurement {
+        match self {
+            Self::Failed => tally.failed_share(),
+            Self::Latency(_) => tally.typical_read(),
+            Self::Stale => tally.stale_share(),
+        }
+    }
+
     /// Returns the long and the short wording of the unit that follows the number.
-    pub fn names(self, tally: Tally) -> [String; 2] {
-        use requests::Share::Count;
-        let fail = tr!("after a share of requests" => "fail");
-        let stale = tr!("after a percentage" => "stale reads");
-        let (long, short) = match (self, tally.failed_share(), tally.stale_share()) {
-            (Self::Failed, Count(_, whole), _) => (
-                tr!("after 1 of 3" => "finished request fails" | "finished requests fail" % whole),
+    fn units(self, tally: Tally) -> [String; 2] {
+        let Tally { requests, reads, .. } = tally;
+        let (fail, stale) =
+            (tr!("after a share of requests" => "fail"), tr!("after 1 of 3" => "stale"));
+        let (long, short) = match self {
+            Self::Failed if !tally.is_weighted(requests) => (
+                tr!("after 1 of 3" => "finished request fails" | "finished requests fail" % requests),
                 fail,
             ),
-            (Self::Stale, _, Count(_, whole)) => (
-                tr!("after 1 of 3" => "answered read is stale" | "answered reads are stale" % whole),
-                tr!("after 1 of 3" => "stale"),
+            Self::Failed => (fail.to_owned(), fail),
+            Self::Stale if !tally.is_weighted(reads) => (
+                tr!("after 1 of 3" => "answered read is stale" | "answered reads are stale" % reads),
+                stale,
             ),
-            (Self::Failed, ..) => (tr!("after a percentage" => "fail (weighted)").to_owned(), fail),
-            (Self::Latency(_), ..) if tally.median_fails => (
-                tr!("after a duration" => "timeout of a typical read").to_owned(),
-                tr!("after a duration" => "timeout"),
+            Self::Stale if tally.omits_many() && tally.stale > 0 => {
+                (tr!("after a percentage" => "of answered reads are stale").to_owned(), stale)
+            }
+            Self::Stale => (tr!("after a percentage" => "stale reads").to_owned(), stale),
+            Self::Latency(_) if tally.median_fails => (
+                tr!("after the word failed" => "(typical read)").to_owned(),
+                tr!("after the word failed" => "(median)"),
             ),
-            (Self::Stale, ..) if tally.omits_many() && tally.stale > 0 => (
-                tr!("after a percentage" => "of answered reads are stale").to_owned(),
-                tr!("after a percentage" => "stale answers"),
-            ),
-            (Self::Latency(_), ..) => (
+            Self::Latency(_) => (
                 tr!("after a duration" => "per typical read").to_owned(),
                 tr!("after a duration" => "per read"),
             ),
-            (Self::Stale, ..) => (stale.to_owned(), stale),
         };
         [long, short.to_owned()]
     }
 
-    /// Returns the number with its unit, or a dash if no request has been counted.
-    pub fn text(self, tally: Tally) -> String {
-        let text = match self {
-            Self::Failed => tally.failed_share().text(),
-            Self::Latency(_) => tally.median_text(),
-            Self::Stale => tally.stale_share().text(),
+    /// Returns the number, or a dash if no request has been counted, and the wordings of its unit,
+    /// longest first. Every wording has the qualifiers of the measurement.
+    pub fn texts(self, tally: Tally) -> (String, [String; 3]) {
+        let (measurement, [long, short]) = (self.measurement(tally), self.units(tally));
+        let mut number = None;
+        let qualified = measurement.describe(|text| {
+            number = Some(text);
+            long.clone()
+        });
+        let Some(number) = number else {
+            return (measurement.to_string(), [long.clone(), long, short]);
         };
-        text.unwrap_or_else(|| "\u{2013}".to_owned())
+        let [long, short] = [long, short].map(|unit| measurement.describe_briefly(|_| unit));
+        (number, [qualified, long, short])
     }
 
     /// Draws the meter into `area`. The numbers of an `outdated` tally are pale. `earlier` is the
@@ -91,7 +103,7 @@ impl Quantity {
         let is_empty = if self == Self::Failed { tally.requests == 0 } else { tally.reads == 0 };
         let color = match self {
             _ if outdated || share <= 0.0 => Color::Muted,
-            Self::Latency(_) => Color::Ink,
+            Self::Latency(_) if !tally.median_fails => Color::Ink,
             _ => Color::Red,
         };
         let is_bar = matches!(self, Self::Latency(_));
@@ -103,16 +115,13 @@ impl Quantity {
         let [line, row] = area.rows([Share(1.0), Fixed(height)], 1.0);
         let style =
             TextStyle::new(if area.h < ROW_ROOM_MIN { 13.0 } else { 15.0 }).bold().color(color);
-        let number = self.text(tally);
+        let (number, units) = self.texts(tally);
         let [left, right] = line.columns([Fixed(text_width(&number, style.font)), Share(1.0)], 5.0);
         scene.text_middle(Point::new(left.x, left.center().y), number, style);
         // The name shares the baseline of the larger number.
         let name = TextStyle::new(13.0);
         let y = right.center().y - 8.0 + style.font.baseline_offset() - name.font.baseline_offset();
-        let names = self.names(tally);
-        let names = names.each_ref().map(String::as_str);
-        let is_short = area.w < LONG_NAME_WIDTH && self == Self::Stale;
-        scene.fit_text(Rect { y, h: 16.0, ..right }, &names[usize::from(is_short)..], name);
+        scene.fit_text(Rect { y, h: 16.0, ..right }, &units.each_ref().map(String::as_str), name);
         if is_empty || height <= 0.0 {
             return None;
         }
@@ -120,7 +129,7 @@ impl Quantity {
             self.draw_marks(row, share, scene);
             return None;
         };
-        draw_bar(row, tally.median_read?, earlier, full, scene)
+        draw_bar(row, tally.median_read.filter(|_| !tally.median_fails)?, earlier, full, scene)
     }
 
     /// Draws a row of marks, of which `share` show a bad outcome.

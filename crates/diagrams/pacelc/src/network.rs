@@ -73,8 +73,8 @@ impl<'a> LeafNetwork<'a> {
     /// Draws the network. `annotate` adds the leaf's marks, whose texts the messages avoid.
     pub fn draw(&self, scene: &mut Scene, annotate: &mut dyn FnMut(&Network<'_>, &mut Scene)) {
         let (Moment { replay, time, .. }, [near, far]) = (self.moment, self.layout.zones);
-        let change = replay.connectivity.iter().rfind(|(at, _)| at <= time);
-        let blocked = change.and_then(|(_, blocked)| blocked.as_ref());
+        let change = replay.record.connectivity_at(*time);
+        let blocked = change.and_then(|it| it.blocked.as_ref());
         let (messages, control) = (self.messages(), self.tree.leaf_runs.control_number(self.index));
         let (actors, links) = self.actors_and_links(&messages);
         let network = Network {
@@ -83,7 +83,7 @@ impl<'a> LeafNetwork<'a> {
             actors,
             links,
             is_blocked: &|from, to| blocked.is_some_and(|it| it.is_blocked(from, to)),
-            changed_at: change.map_or_default(|(at, _)| *at),
+            changed_at: change.map_or_default(|it| it.at),
             messages,
             token: &|id| self.token(id),
             names_partition: false,
@@ -146,7 +146,7 @@ impl<'a> LeafNetwork<'a> {
             }
         }
         for it in messages.iter().filter(|it| it.role != Role::Routine) {
-            if it.sent <= self.moment.time && (it.is_lost || self.moment.time < it.ended) {
+            if it.sent <= self.moment.time && (it.loss.is_some() || self.moment.time < it.ended) {
                 link(it.ends.0, it.ends.1);
             }
         }
@@ -239,7 +239,7 @@ impl<'a> LeafNetwork<'a> {
                 };
                 if transits.iter().all(|it| it.id != id) {
                     let ends = (from, to);
-                    transits.push(Transit { id, ends, sent, ended, is_lost, role, symbol: "" });
+                    transits.push(Transit { id, ends, sent, ended, loss, role, symbol: "" });
                 }
             }
         }
@@ -272,7 +272,7 @@ fn add_control_messages(network: &Network<'_>, control: Option<usize>, scene: &m
     for it in network.messages.iter().filter(|it| (it.sent..it.ended).contains(&network.now)) {
         let Some((start, end)) = network.line(it.ends.0, it.ends.1) else { continue };
         let share = cast::progress(it.sent, it.ended, network.now);
-        let at = start.lerp(end, if it.is_lost { share / 2.0 } else { share });
+        let at = start.lerp(end, if it.loss.is_some() { share / 2.0 } else { share });
         let label = tr!("Message in the run of another leaf");
         scene.add_hit(Hit::pointer_only(
             message_target(control, it.id),

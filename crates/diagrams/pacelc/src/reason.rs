@@ -16,7 +16,17 @@ use store_kit::cluster::{ClientOperation, StoreFinding};
 pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
     let (report, causes) = (&outcome.at.report, outcome.causes());
     let home = |request: &ClientOperation| report.name(report.receiver(request));
-    let failed = |request| failure(request, &home(request)).because(causes.of_outcome(request));
+    let failed = |request| {
+        let mut reason = failure(request, &home(request)).because(causes.of_outcome(request));
+        // The messages that keep a leader in office belong to no request, so no cause names them.
+        let is_unexplained = report.failure(request).is_some_and(|it| it.is_leaderless())
+            && reason.basis.causes.len() == 1;
+        let fault = outcome.fault_of(request).filter(|_| is_unexplained);
+        if let Some(fault) = fault.and_then(|it| it.enabled_by(&outcome.at.params.values)) {
+            reason.text = sentences(&reason.text, fault.sentence());
+        }
+        reason
+    };
     let (phase, mut reason) = match outcome.finding {
         Finding::LostWrites(_) => {
             let reason = Reason::new(
@@ -35,9 +45,8 @@ pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
             // The result also counts the failures on the minority side.
             if phase == Phase::Partitioned
                 && !outcome.is_cut_off(outcome.request()?)
-                && let Some(replicas) = headline::cut_off(outcome)
+                && let Some(remark) = headline::cut_off_remark(outcome)
             {
-                let remark = tr!("Requests also fail at {replicas}, which the partition cuts off.");
                 reason.text = sentences(&reason.text, &remark);
             }
             if phase == Phase::Partitioned && outcome.choice == DuringPartition::Available {

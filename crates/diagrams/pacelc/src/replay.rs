@@ -1,25 +1,21 @@
 //! A *replay*: a run that is simulated again, to record what a leaf of the tree draws.
 //!
 //! A run with steady traffic logs no messages. A replay logs those of the followed requests, and
-//! samples the replicas' states, so that a leaf can rest on one moment while the playhead moves on.
+//! records the replicas' states, so that a leaf can rest on one moment while the playhead moves on.
 
 use super::followed::is_read;
 use super::requests::{Phases, Request};
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{ClientNote, Op, OpId, Outcome, Value};
-use sim::{BlockedLinks, Observer, Setup, SimEvent, World};
+use sim::{Setup, World};
 use store_kit::cluster::{
-    self, ClientOperation, Cluster, HistoryAnalysis, LoggedMessage, ObservableStore, Purpose,
-    Record, RecordWriter, Role, SHOWN_KEY,
+    ClientOperation, Cluster, HistoryAnalysis, LoggedMessage, Purpose, Record, RecordWriter, Role,
+    SHOWN_KEY,
 };
 use store_kit::setups::ProductStore;
 
 /// The largest number of events in a replay. Later requests are not drawn.
 const EVENTS_MAX: u64 = 100_000;
-/// The number of events between two samples while no followed request is in progress.
-const SAMPLE_EVENTS: u64 = 32;
-/// The number of events at the start of a run that are all sampled, which covers a short run.
-const EXACT_EVENTS: u64 = 2_000;
 
 /// The simulator's configuration of a run.
 pub type RunSetup = Setup<Cluster<ProductStore>>;
@@ -81,41 +77,19 @@ impl Exchange {
     }
 }
 
-/// The observer of a replay, which also notes the processes whose states may have changed.
-struct Recorder {
-    writer: RecordWriter<ProductStore>,
-    changed: NodeSet,
-}
-
-impl Observer<Cluster<ProductStore>> for Recorder {
-    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<ProductStore>>) {
-        if let SimEvent::Restarted(node, _) = event {
-            self.changed.insert(*node);
-        }
-        self.writer.on_event(at, event);
-    }
-
-    fn on_step(&mut self, world: &World<Cluster<ProductStore>>, node: NodeId) {
-        self.changed.insert(node);
-        self.writer.on_step(world, node);
-    }
-}
-
-/// The record of a replay.
+/// The record of a replay, with its checked requests.
 #[derive(Default)]
 pub struct Replay {
+    /// The record, which includes the replicas' states.
+    pub record: Record,
     /// The operations of all clients.
     pub operations: Vec<ClientOperation>,
     /// The finished operations, as a leaf counts them.
     pub requests: Vec<Request>,
     /// The followed requests, in time order.
     pub exchanges: Vec<Exchange>,
-    /// The times at which links failed or healed, with the blocked links from then on.
-    pub connectivity: Vec<(Time, Option<BlockedLinks>)>,
     /// The time up to which the replicas' states are known.
     pub end: Time,
-    /// The changes of each replica's value and leadership.
-    values: Vec<Vec<(Time, Option<Value>, bool)>>,
 }
 
 impl Replay {
@@ -124,45 +98,50 @@ impl Replay {
     /// last of them, but not before `stop`.
     pub fn new(setup: &RunSetup, followed: &[(OpId, Time)], [tail, stop, end]: [Time; 3]) -> Self {
         let servers = setup.machine.workload.servers;
-        let all = NodeSet::first(servers.into());
-        let writer = RecordWriter::new(setup.machine.server.clone(), all);
-        let mut recorder = Recorder { writer, changed: all };
-        let mut world = World::new(setup, &mut recorder);
-        let mut replay = Self { values: vec![Vec::new(); servers.into()], ..Self::default() };
-        replay.sample(&world, &mut recorder);
+        let store = setup.machine.server.clone();
+        let mut writer =
+            RecordWriter::new(store, NodeSet::first(servers.into())).with_shown_states();
+        let mut world = World::new(setup, &mut writer);
+        let mut step = |writer: &mut RecordWriter<ProductStore>, until| {
+            let has_stepped = world.now() <= until
+                && world.events() < EVENTS_MAX
+                && world.next(setup, until, writer);
+            if !has_stepped {
+                writer.sample_states(&world);
+            }
+            has_stepped
+        };
         for &(id, start) in followed {
-            recorder.writer.logs_messages = false;
-            let before = start.saturating_sub(Time::us(1));
-            while replay.step(&mut world, setup, before, &mut recorder) {}
-            recorder.writer.logs_messages = true;
+            while step(&mut writer, start.saturating_sub(Time::us(1))) {}
+            writer.logs_messages = true;
             let (mut until, mut seen) = (end, 0);
-            loop {
-                for (at, note) in &recorder.writer.record.history[seen..] {
+            while writer.logs_messages {
+                for (at, note) in &writer.record.history[seen..] {
                     if matches!(note, ClientNote::Returned(returned, _) if *returned == id) {
                         until = end.min(*at + tail);
                     }
                 }
-                seen = recorder.writer.record.history.len();
-                if !replay.step(&mut world, setup, until, &mut recorder) {
-                    break;
-                }
+                seen = writer.record.history.len();
+                writer.logs_messages = step(&mut writer, until);
             }
         }
-        recorder.writer.logs_messages = false;
-        while replay.step(&mut world, setup, stop, &mut recorder) {}
-        let writer = recorder.writer;
-        replay.end = if world.events() < EVENTS_MAX { Time::MAX } else { world.now() };
-        let changes = writer.record.connectivity_changes.iter();
-        replay.connectivity = changes.map(|it| (it.at, it.blocked.clone())).collect();
-        let (record, mut analysis) = (&writer.record, HistoryAnalysis::new(servers.into()));
-        while analysis.work(record, true) {}
-        replay.operations = analysis.operations().to_vec();
-        replay.requests = Phases::of(record).requests(record, &replay.operations);
-        for &(id, due) in followed {
-            let request = replay.operations.iter().find(|it| it.id == id);
-            let request = request.filter(|it| it.ended.is_some() || world.events() < EVENTS_MAX);
-            replay.exchanges.extend(request.and_then(|it| Exchange::new(record, it, due, tail)));
-        }
+        while step(&mut writer, stop) {}
+        let (record, is_whole) = (writer.record, world.events() < EVENTS_MAX);
+        let mut analysis = HistoryAnalysis::new(servers.into());
+        while analysis.work(&record, true) {}
+        let operations = analysis.operations().to_vec();
+        let exchanges = followed.iter().filter_map(|&(id, due)| {
+            let request =
+                operations.iter().find(|it| it.id == id && (it.ended.is_some() || is_whole));
+            Exchange::new(&record, request?, due, tail)
+        });
+        let mut replay = Self {
+            exchanges: exchanges.collect(),
+            requests: Phases::of(&record).requests(&record, &operations),
+            end: if is_whole { Time::MAX } else { world.now() },
+            operations,
+            record,
+        };
         replay.await_commits(tail);
         replay
     }
@@ -173,9 +152,10 @@ impl Replay {
             let (Op::Write(_, value), Some(ended)) = (request.op, request.ended) else { continue };
             let next = self.operations.iter().find(|it| it.invoked > ended && !is_read(it));
             let limit = next.map_or(Time::MAX, |it| it.invoked).min(ended + tail);
-            let changes =
-                self.values.iter().filter_map(|all| all.iter().find(|it| it.1 == Some(value)));
-            *end = changes.map(|(at, ..)| limit.min(*at)).fold(*end, Time::max);
+            let mut holders = NodeSet::default();
+            let changes = self.record.shown_states.iter();
+            let firsts = changes.filter(|it| it.2.value == Some(value) && holders.insert(it.1));
+            *end = firsts.map(|(at, ..)| limit.min(*at)).fold(*end, Time::max);
         }
     }
 
@@ -215,49 +195,14 @@ impl Replay {
         (has_copy && is_unchanged).then_some(value)
     }
 
-    /// Simulates one event, and returns false if there is none up to `until`.
-    fn step(
-        &mut self,
-        world: &mut World<Cluster<ProductStore>>,
-        setup: &RunSetup,
-        until: Time,
-        recorder: &mut Recorder,
-    ) -> bool {
-        let has_stepped = world.now() <= until
-            && world.events() < EVENTS_MAX
-            && world.next(setup, until, recorder);
-        let is_due = world.events() < EXACT_EVENTS || world.events().is_multiple_of(SAMPLE_EVENTS);
-        if recorder.writer.logs_messages || !has_stepped || is_due {
-            self.sample(world, recorder);
-        }
-        has_stepped
-    }
-
-    /// Records the states of the replicas that have taken a step since the last sample.
-    fn sample(&mut self, world: &World<Cluster<ProductStore>>, recorder: &mut Recorder) {
-        for node in std::mem::take(&mut recorder.changed).iter() {
-            let Some(changes) = self.values.get_mut(node.index()) else { continue };
-            let Some(state) = cluster::server(world, node) else { continue };
-            let view = ProductStore::server_view(state);
-            let (value, leads) = (view.has_value.then_some(view.value), view.role == Role::Leader);
-            if changes.last().is_none_or(|last| (last.1, last.2) != (value, leads)) {
-                changes.push((world.now(), value, leads));
-            }
-        }
-    }
-
-    fn state(&self, node: NodeId, time: Time) -> Option<&(Time, Option<Value>, bool)> {
-        self.values.get(node.index())?.iter().rfind(|(at, ..)| *at <= time)
-    }
-
     /// Returns the value of a replica at a time, if it holds the shown key.
     pub fn value(&self, node: NodeId, time: Time) -> Option<Value> {
-        self.state(node, time)?.1
+        self.record.shown_state(node, time).value
     }
 
     /// Returns true if a replica believes at a time that it is the leader.
     pub fn is_leader(&self, node: NodeId, time: Time) -> bool {
-        self.state(node, time).is_some_and(|it| it.2)
+        self.record.shown_state(node, time).role == Role::Leader
     }
 
     /// Returns this run's counterpart of a request in the main run.

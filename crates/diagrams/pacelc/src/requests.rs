@@ -3,10 +3,10 @@
 //! The tree has one branch for requests that start during a partition, and one for requests that
 //! start on a healthy network. Each leaf shows a [`Tally`] of its branch.
 
-use i18n::tr;
+use super::random_faults::RandomFault;
+use figure::{Measurement, Weighting};
 use machine::{NodeId, Time};
 use protocols::store::client::Op;
-use scene::number;
 use sim::LossReason;
 use store_kit::client_median::client_median;
 use store_kit::cluster::param_groups::{Clients, Pace};
@@ -85,7 +85,8 @@ impl Phases {
                 Op::Read(_) if op.stale.is_some() => Outcome::StaleRead,
                 Op::Read(_) => Outcome::FreshRead,
             };
-            let circumstance = record.request(op, ended).blamed().map(|(_, it)| it.circumstance);
+            let failure = record.request(op, ended).blamed().map(|(_, it)| it);
+            let circumstance = failure.map(|it| it.circumstance);
             let is_unlucky =
                 matches!(circumstance, Some(Circumstance::Lost(_, LossReason::Random)));
             let latency = if is_unlucky { Time::ZERO } else { ended - op.invoked };
@@ -97,6 +98,7 @@ impl Phases {
                 latency,
                 partitioned,
                 outcome,
+                fault: failure.and_then(|it| RandomFault::of(record, it)),
             })
         };
         operations.iter().filter_map(request).collect()
@@ -123,6 +125,8 @@ pub struct Request {
     /// True if the request started during a partition.
     partitioned: bool,
     outcome: Outcome,
+    /// The random fault that made the request fail. Only results name it, so it is not encoded.
+    fault: Option<RandomFault>,
 }
 
 // The layout of the second integer of an encoded request.
@@ -153,6 +157,7 @@ impl Request {
             latency: Time::us(packed >> LATENCY_SHIFT),
             partitioned: packed & PARTITIONED_FLAG != 0,
             outcome: outcomes[(packed & OUTCOME_MASK) as usize],
+            fault: None,
         }
     }
 }
@@ -178,7 +183,9 @@ pub struct Tally {
     /// The fraction of reads that were stale, corrected for waiting clients.
     pub stale_rate: f64,
     /// True if the requests are manual, so that they are only counted.
-    pub is_scripted: bool,
+    is_scripted: bool,
+    /// The random faults behind the failed requests.
+    pub fault: Option<RandomFault>,
 }
 
 /// The share of failed requests up to which other numbers do not mention them. Even on a healthy
@@ -215,6 +222,7 @@ impl Tally {
             failure_rate,
             stale_rate,
             is_scripted,
+            fault: counted().filter_map(|it| it.fault).reduce(RandomFault::and),
         }
     }
 
@@ -230,28 +238,36 @@ impl Tally {
     }
 
     /// Returns the share of requests that failed.
-    pub fn failed_share(self) -> Share {
+    pub fn failed_share(self) -> Measurement {
         self.share(self.failed, self.requests, self.failure_rate)
     }
 
     /// Returns the share of reads that were stale.
-    pub fn stale_share(self) -> Share {
+    pub fn stale_share(self) -> Measurement {
         self.share(self.stale, self.reads, self.stale_rate)
     }
 
-    fn share(self, part: usize, whole: usize, rate: f64) -> Share {
-        if whole < SAMPLE_MIN || self.is_scripted {
-            Share::Count(part, whole)
-        } else if part > 0 && rate < 0.01 {
-            Share::Percent("< 1 %".to_owned())
-        } else {
-            Share::Percent(super::text_alternative::percent(rate))
+    /// Returns true if a share of `whole` requests is a weighted percentage, and not a count.
+    pub fn is_weighted(self, whole: usize) -> bool {
+        whole >= SAMPLE_MIN && !self.is_scripted
+    }
+
+    fn share(self, part: usize, whole: usize, rate: f64) -> Measurement {
+        match self.is_weighted(whole) {
+            // No weight can change a share of zero.
+            true if part == 0 => Measurement::share(0.0),
+            true => Measurement::share(rate).weighted(Weighting::Time),
+            false => Measurement::count(part, whole),
         }
     }
 
-    /// Returns the median read latency with its unit.
-    pub fn median_text(self) -> Option<String> {
-        self.median_read.map(|median| number::duration(median.as_us()))
+    /// Returns the latency of the typical read.
+    pub fn typical_read(self) -> Measurement {
+        match self.median_read {
+            _ if self.median_fails => Measurement::Failed,
+            Some(median) => Measurement::duration(median),
+            None => Measurement::Unfinished,
+        }
     }
 }
 
@@ -289,21 +305,3 @@ fn count(
 
 /// The least number of requests from which a percentage is derived.
 const SAMPLE_MIN: usize = 10;
-
-/// A share of some requests, in the form that suits their number.
-pub enum Share {
-    /// The part and the whole of a small sample, or of manual requests.
-    Count(usize, usize),
-    /// A formatted, weighted percentage, such as `29 %`.
-    Percent(String),
-}
-
-impl Share {
-    /// Returns a text such as `29 %` or `1 of 3`, unless the sample is empty.
-    pub fn text(self) -> Option<String> {
-        match self {
-            Self::Count(part, whole) => (whole > 0).then(|| tr!("{part} of {whole}")),
-            Self::Percent(share) => Some(share),
-        }
-    }
-}

@@ -9,13 +9,15 @@ use super::products;
 use super::requests::PARTITIONED;
 use super::target::PacelcTarget;
 use super::tree::Tree;
-use diagram_kit::summary::{draw_label, mark_this_run, this_run_size};
+use diagram_kit::summary::{draw_label, draw_wordings, mark_this_run, this_run_size};
 use figure::panes::Label;
 use i18n::tr;
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Point, Rect, Scene, Style};
+use scene::metrics::text_width;
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use store_kit::cluster::client_box::ClientBox;
+use store_kit::cluster::draw_fault_note;
 
 const ROOT: Label = Label { id: "partition", text: tr!(const "Partition?") };
 const ANSWERS: [Label; 2] = [
@@ -44,6 +46,9 @@ pub const LABELS: &[Label] = &[
     leaf::ALL[3].examples,
 ];
 
+/// The result of a leaf that has none yet.
+const NO_RESULT: &str = "\u{2013}";
+
 /// The largest size of the whole tree.
 const SIZE_MAX: (f32, f32) = (860.0, 420.0);
 
@@ -58,9 +63,12 @@ pub fn draw_band(tree: &Tree<'_>, scene: &mut Scene) {
 pub fn draw_whole(tree: &Tree<'_>, cards: &[Card; 4], scene: &mut Scene) {
     let pane = scene.bounds();
     let area = pane.centered(pane.w.min(SIZE_MAX.0), pane.h.min(SIZE_MAX.1)).inset(1.0, 1.0);
+    let area = draw_fault_note(&tree.at.report, area, scene);
     let overhang = this_run_size(scene).1 / 2.0;
     let is_narrow = area.w < 520.0;
-    let spans = [Share(if is_narrow { 0.66 } else { 0.95 }), Share(1.0), Fixed(overhang)];
+    // The leaves of steady traffic have two measurements with their qualifiers.
+    let leaf_share = if tree.at.params.values.is_steady() { 1.3 } else { 1.0 };
+    let spans = [Share(if is_narrow { 0.66 } else { 0.95 }), Share(leaf_share), Fixed(overhang)];
     let [top, row, _] = area.rows(spans, 0.0);
     let gap = if is_narrow { 3.0 } else { 10.0 };
     let leaves = [0, 1, 2, 3].map(|it| row.column(it / 2, 2, gap * 2.5).column(it % 2, 2, gap));
@@ -122,46 +130,68 @@ fn draw_leaf(tree: &Tree<'_>, (index, card): (usize, &Card), area: Rect, scene: 
     card.add_hits(area, "", settings, scene);
     let (is_narrow, overhang) = (area.w < 150.0, this_run_size(scene).1 / 2.0);
     let chips = products::HEIGHT * if area.w < 185.0 { 2.0 } else { 1.5 };
-    let spans = [Share(1.0), Share(1.1), Fixed(chips + 2.0), Fixed(overhang - 2.0)];
+    let share = if settings.is_steady() { 1.9 } else { 1.1 };
+    let spans = [Share(1.0), Share(share), Fixed(chips + 2.0), Fixed(overhang - 2.0)];
     let [title, result, chips, _] = area.inset(1.5, 3.0).rows(spans, 1.0);
     let heading = if is_narrow { text.label.bold() } else { text.outcome };
-    draw_label(scene, title, (&card.leaf.title, &[]), heading);
+    let [long, short] = card.titles(true, settings);
+    draw_wordings(scene, title, (&card.leaf.title, &[&long, &short]), heading);
     let result = result.inset(if is_narrow { 1.5 } else { 8.0 }, 0.0);
     scene.rect(result, 6.0, Style::fill(Color::Surface));
-    let (mut lines, mut color) = ([String::new(), String::new()], Color::Ink);
     if !settings.is_steady() {
         let moment = Moment::new(tree.leaf_runs, index, tree.at.report.now);
         if let Some(exchange) = moment.read().or(moment.begun().last().copied()) {
-            let ClientBox { activity: [long, _], color: own } = moment.outcome(&exchange.request);
+            let ClientBox { activity: [long, _], color } = moment.outcome(&exchange.request);
             let took = duration(&exchange.request, index / 2, moment.time);
-            (lines, color) = ([long, took.unwrap_or_default()], own);
+            draw_result(result, (&long, took.as_deref().as_slice()), heading.color(color), scene);
+        } else {
+            draw_result(result, (NO_RESULT, &[]), heading, scene);
         }
     } else if card.tally.requests > 0 && !card.hides_meters {
-        let [price, _] = card.quantities(Time::ZERO);
-        let [_, unit] = price.names(card.tally);
-        lines = [price.text(card.tally), unit];
-        color = if index / 2 == PARTITIONED && card.tally.failed + card.tally.stale > 0 {
-            Color::Red
-        } else {
-            color
-        };
-        if index / 2 != PARTITIONED && card.tally.stale > 0 {
-            lines[1] = tr!("{share} stale", share = Quantity::Stale.text(card.tally));
-        }
-    }
-    let style = if is_narrow { text.label.bold() } else { text.outcome };
-    let room = result.centered(result.w, result.h.min(2.7 * style.font.size));
-    let (first, second) = room.split_top(if lines[1].is_empty() { room.h } else { room.h / 2.0 });
-    let [main, detail] = lines;
-    let main = if main.is_empty() { "\u{2013}" } else { &main };
-    scene.fit_text(first, &[main], style.color(color));
-    if !detail.is_empty() {
-        scene.fit_text(second.inset(-3.0, 0.0), &[&detail], text.label);
+        draw_measurements(card, result, heading, scene);
+    } else {
+        draw_result(result, (NO_RESULT, &[]), heading, scene);
     }
     products::draw(card, chips, true, settings, scene);
     if card.is_chosen() {
         mark_this_run(scene, Point::new(area.center().x, area.bottom()));
     }
+}
+
+/// Writes the price of a choice as its card does, and the other measurement unless that is zero.
+fn draw_measurements(card: &Card, area: Rect, style: TextStyle, scene: &mut Scene) {
+    let (tally, [price, other]) = (card.tally, card.quantities(Time::ZERO));
+    let is_harm = |quantity| match quantity {
+        Quantity::Failed => tally.failed > 0,
+        Quantity::Latency(_) => tally.median_fails,
+        Quantity::Stale => tally.stale > 0,
+    };
+    let color = if is_harm(price) { Color::Red } else { Color::Ink };
+    if !is_harm(other) {
+        let (number, units) = price.texts(tally);
+        let units = units.each_ref().map(String::as_str);
+        return draw_result(area, (&number, &units), style.color(color), scene);
+    }
+    let text = scene.typography().label;
+    for (row, quantity, style) in [(0, price, text.bold().color(color)), (1, other, text)] {
+        let (number, units) = quantity.texts(tally);
+        let wordings = units.map(|unit| tr!("number and unit" => "{number} {unit}"));
+        scene.fit_text(area.row(row, 2, 0.0), &wordings.each_ref().map(String::as_str), style);
+    }
+}
+
+/// Writes a result, and below it a detail in the first of its wordings that fits.
+fn draw_result(area: Rect, (main, detail): (&str, &[&str]), style: TextStyle, scene: &mut Scene) {
+    let (text, line) = (scene.typography().label, 1.35 * style.font.size);
+    let Some(longest) = detail.first() else {
+        scene.fit_text(area.centered(area.w, area.h.min(2.0 * line)), &[main], style);
+        return;
+    };
+    let lines = if text_width(longest, text.font) > area.w { 3.0 } else { 2.0 };
+    let room = area.centered(area.w, area.h.min(lines * line));
+    let (first, second) = room.split_top(line.min(room.h / 2.0));
+    scene.fit_text(first, &[main], style);
+    scene.fit_text(second.inset(-1.0, 0.0), detail, text);
 }
 
 /// Draws a decision with its question.

@@ -148,6 +148,18 @@ impl Measurement {
             Self::Unfinished => "\u{2013}".to_owned(),
         }
     }
+
+    /// Like [`Self::describe`], but with a weighting in fewer words: `28 % fail (by time)`.
+    #[must_use]
+    pub fn describe_briefly(self, phrase: impl FnOnce(String) -> String) -> String {
+        let Self::Value(measured) = self else { return self.describe(phrase) };
+        let value = Self::Value(MeasuredValue { weighting: None, ..measured }).describe(phrase);
+        match measured.weighting {
+            None => value,
+            Some(Weighting::Time) => tr!("{value} (by time)"),
+            Some(Weighting::Client) => tr!("{value} (by client)"),
+        }
+    }
 }
 
 impl Display for Measurement {
@@ -209,6 +221,7 @@ mod tests {
         assert_eq!(time.at_least().noisy_if(true).to_string(), "≥ 1.2 s in these runs");
         let share = Measurement::share(0.284).weighted(Weighting::Time);
         assert_eq!(share.describe(|it| format!("{it} fail")), "28 % fail (weighted by time)");
+        assert_eq!(share.describe_briefly(|it| it), "28 % (by time)");
         assert_eq!(Measurement::share(0.004).to_string(), "< 1 %");
         assert_eq!(Measurement::Failed.predicted().to_string(), "failed");
     }

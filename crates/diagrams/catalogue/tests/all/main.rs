@@ -138,6 +138,7 @@ mod sketch_sizes;
 mod slider_helpers;
 mod slider_names;
 mod stated_results;
+mod store_faults;
 mod store_reasons;
 mod store_sequences;
 mod store_sketches;

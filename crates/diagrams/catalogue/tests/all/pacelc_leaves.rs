@@ -99,7 +99,7 @@ fn the_consistent_leaf_says_why_the_choice_for_partitions_changes_its_time() {
     let text = |mut figure: Figure| picture(&mut figure, "tree").replace('\n', " ");
     let (pc, pa) = (text(opening("pacelc")), text(after_change("pacelc", "p", "available")));
     assert!(pc.contains("asks leader") && !pc.contains("no leader"), "{pc}");
-    assert!(pa.contains("PA has no leader") && pa.contains("70 ms"), "{pa}");
+    assert!(pa.contains("This store has no leader") && pa.contains("70 ms"), "{pa}");
 }
 
 #[test]

@@ -58,7 +58,7 @@ fn the_share_of_failures_is_that_of_the_cut_off_clients_at_every_latency() {
             let mut figure = run(&link);
             figure.seek(Time::ms(7_900));
             let sentence = figure.report().headline.sentence;
-            assert!(sentence.contains("requests failed (weighted 40 %)"), "{link}: {sentence}");
+            assert!(sentence.contains("requests failed (time-weighted 40 %)"), "{link}: {sentence}");
         }
     }
 }
@@ -171,7 +171,7 @@ fn the_result_counts_the_requests_of_the_history() {
         }
         figure.seek(now);
         let sentence = figure.report().headline.sentence;
-        let expected = format!("{failed} of {begun} requests failed (weighted");
+        let expected = format!("{failed} of {begun} requests failed (time-weighted");
         assert!(
             sentence.contains(&expected) && sentence.contains("a typical"),
             "{expected}: {sentence}"
@@ -226,5 +226,5 @@ fn a_typical_read_that_fails_has_no_duration_in_the_result() {
         "{sentence}"
     );
     let tree = picture(&mut figure, "tree");
-    assert!(tree.contains("timeout of a typical read"), "{tree}");
+    assert!(tree.contains("failed\n(typical read)"), "{tree}");
 }

@@ -4,6 +4,7 @@
 mod events;
 mod request;
 mod tracker;
+mod values;
 mod writer;
 
 use consistency::analysis::evidence::{Event, Ledger};
@@ -17,6 +18,7 @@ use std::ops::Deref;
 pub use diagram_kit::record::Outage;
 pub use events::{Notice, StoreEvent};
 pub use request::{AttemptReport, Circumstance, Failure, Hop, Origin, Reply, Request, Silence};
+pub use values::ShownState;
 pub(super) use writer::CHECK_INTERVAL;
 pub use writer::{HISTORY_MAX, RecordWriter};
 
@@ -42,6 +44,8 @@ pub struct Record {
     pub history: Vec<(Time, ClientNote)>,
     /// The time at which a replica first shows the value of each write.
     pub first_stores: Vec<(Time, OpId)>,
+    /// The changes of the replicas' values and roles, if the diagram asks for them.
+    pub shown_states: Vec<(Time, NodeId, ShownState)>,
     /// The time of the write that stores the value with which the episode starts, if there is one.
     pub initial_write: Option<Time>,
     /// The events about leases and votes, if the store has any.
@@ -131,4 +135,20 @@ pub enum OneWay {
     Only(NodeSet, NodeSet),
     /// The blocked links have another shape.
     Mixed,
+}
+
+/// Returns the links between `servers` that are blocked in only one direction, if there are any.
+fn one_way_links(blocked: &sim::BlockedLinks, servers: NodeSet) -> Option<OneWay> {
+    let (mut senders, mut receivers) = (NodeSet::default(), NodeSet::default());
+    let (mut count, mut has_one_way) = (0, false);
+    for from in servers.iter() {
+        for to in servers.iter().filter(|to| blocked.is_blocked(from, *to)) {
+            senders.insert(from);
+            receivers.insert(to);
+            count += 1;
+            has_one_way |= !blocked.is_blocked(to, from);
+        }
+    }
+    let is_uniform = count == senders.len() * receivers.len();
+    has_one_way.then_some(if is_uniform { OneWay::Only(senders, receivers) } else { OneWay::Mixed })
 }

@@ -9,7 +9,7 @@
 //!   a key are merged, and only the newest is monitored.
 
 use super::tracker::Tracker;
-use super::{Circumstance, Connectivity, Failure, Hop, OneWay, Record, StoreEvent};
+use super::{Circumstance, Connectivity, Failure, Hop, Record, StoreEvent, one_way_links};
 use crate::cluster::sketch::stores::payload;
 use crate::cluster::store::{self, Cluster, MessageKind, ObservableStore, World, Write};
 use crate::cluster::text;
@@ -32,6 +32,8 @@ pub struct RecordWriter<S: ObservableStore> {
     pub record: Record,
     /// True if the record includes the messages.
     pub logs_messages: bool,
+    /// The processes that have stepped since their last sample, if the record includes shown states.
+    pub(super) unsampled: Option<NodeSet>,
     store: S,
     servers: NodeSet,
     state: WriterState<S>,
@@ -101,7 +103,7 @@ impl<S: ObservableStore> RecordWriter<S> {
             blocked: None,
         };
         let record = Record { connectivity_changes: vec![first], ..Record::default() };
-        Self { record, logs_messages: false, store, servers, state }
+        Self { record, logs_messages: false, unsampled: None, store, servers, state }
     }
 
     fn record_client_note(&mut self, at: Time, note: ClientNote) {
@@ -290,22 +292,6 @@ impl<S: ObservableStore> RecordWriter<S> {
     }
 }
 
-/// Returns the links between `servers` that are blocked in only one direction, if there are any.
-fn one_way_links(blocked: &sim::BlockedLinks, servers: NodeSet) -> Option<OneWay> {
-    let (mut senders, mut receivers) = (NodeSet::default(), NodeSet::default());
-    let (mut count, mut has_one_way) = (0, false);
-    for from in servers.iter() {
-        for to in servers.iter().filter(|to| blocked.is_blocked(from, *to)) {
-            senders.insert(from);
-            receivers.insert(to);
-            count += 1;
-            has_one_way |= !blocked.is_blocked(to, from);
-        }
-    }
-    let is_uniform = count == senders.len() * receivers.len();
-    has_one_way.then_some(if is_uniform { OneWay::Only(senders, receivers) } else { OneWay::Mixed })
-}
-
 /// Merges each superseded write into its client's next write to the key, once a server holds both.
 fn merge_superseded(
     acknowledged: &mut Vec<AcknowledgedWrite>,
@@ -406,6 +392,7 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
     fn on_step(&mut self, world: &World<S>, node: NodeId) {
         let servers = |id| store::server(world, id);
         self.record.shared.messages.after_step();
+        self.note_step(world, node);
         if let Some(state) = servers(node).filter(|_| !self.state.unstored.is_empty()) {
             let shown = S::server_view(state).value;
             let stored = self.state.unstored.extract_if(.., |(.., value)| *value == shown);
@@ -434,6 +421,7 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
 pub struct RecordPosition<S: ObservableStore> {
     shared: diagram_kit::record::Position,
     first_stores_len: usize,
+    shown_states_len: usize,
     history_len: usize,
     connectivity_changes_len: usize,
     heals_len: usize,
@@ -463,6 +451,7 @@ impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
         RecordPosition {
             shared: record.shared.position(),
             first_stores_len: record.first_stores.len(),
+            shown_states_len: record.shown_states.len(),
             history_len: record.history.len(),
             connectivity_changes_len: record.connectivity_changes.len(),
             heals_len: record.heals.len(),
@@ -483,6 +472,7 @@ impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
         let record = &mut self.record;
         record.shared.rewind_to(&position.shared);
         record.first_stores.truncate(position.first_stores_len);
+        record.shown_states.truncate(position.shown_states_len);
         record.history.truncate(position.history_len);
         record.connectivity_changes.truncate(position.connectivity_changes_len);
         record.heals.truncate(position.heals_len);
