@@ -37,7 +37,7 @@ fn in_diagrams(name: &str) -> Option<String> {
         "bivalence-steps" => count(catalogue::bivalence::TURNS_MAX),
         "hol-length" => seconds(catalogue::hol::END),
         "guardian-events" => count(catalogue::guardian::EVENTS_MAX),
-        "guardian-evidence" => count(catalogue::guardian::EVIDENCE_EVENTS_MAX),
+        "guardian-evidence" => count(catalogue::guardian::EVIDENCE_REPORTS_MAX),
         "quorums-replicas" => count(catalogue::quorums::REPLICAS_MAX),
         "services" => count(services::SERVICES_MAX),
         "stores" => count(services::STORES_MAX),

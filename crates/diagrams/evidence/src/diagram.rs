@@ -79,6 +79,7 @@ pub fn lock(params: &Params) -> Lock {
         monotonic_clock: params.clock == HolderClock::Monotonic,
         write_delay: params.buffer,
         resends: params.resends,
+        reports_evidence: false,
     }
 }
 

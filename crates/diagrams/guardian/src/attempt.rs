@@ -2,7 +2,7 @@
 
 use super::cards::{ACTION, EVIDENCE, MECHANISM};
 use super::chain::{self, Unit};
-use super::evidence::{Act, Attempt, Piece, Wait, Worth};
+use super::evidence::{Act, Attempt, Ending, Piece, Wait, Worth};
 use super::params::Guard;
 use super::target::GuardianTarget;
 use figure::names::node::marked;
@@ -89,7 +89,7 @@ impl AttemptView<'_> {
     fn draw_gate(&self, start: f32, gate: Rect, scene: &mut Scene) {
         let (at, reach) = (gate.center(), gate.h / 2.0 - 2.0);
         let (from, bar) = (Point::new(start, at.y), Style::stroke(Color::Ink, 4.0));
-        if self.attempt.is_ok_and(|it| it.is_taken(self.now) == Some(true)) {
+        if self.attempt.is_ok_and(|it| it.ending(self.now) == Some(Ending::Taken)) {
             let tip = Point::new(gate.right() - 1.0, at.y);
             scene.line(from, tip.offset(-4.0, 0.0), Style::stroke(Color::Ink, 2.0));
             scene.arrow_head(from, tip, 6.0, Style::fill(Color::Ink));
@@ -124,7 +124,7 @@ impl AttemptView<'_> {
     /// Returns the number of pieces that the mechanism requires. If a run without majorities has
     /// blocked an action, it has missed even its own smaller quorum, which then counts instead.
     fn quorum(&self, attempt: &Attempt) -> usize {
-        let is_blocked = attempt.is_taken(self.now) == Some(false);
+        let is_blocked = attempt.ending(self.now) == Some(Ending::Blocked);
         attempt.needed - usize::from(self.guard == Guard::Majority && !self.on && is_blocked)
     }
 
@@ -167,23 +167,30 @@ impl AttemptView<'_> {
     /// Draws the action, and returns its description.
     pub fn draw_action(&self, rect: Rect, scene: &mut Scene) -> String {
         let attempt = self.attempt.ok();
-        let is_taken = attempt.and_then(|attempt| attempt.is_taken(self.now));
+        let ending = attempt.and_then(|attempt| attempt.ending(self.now));
+        let is_taken = ending == Some(Ending::Taken);
         let is_unfounded = attempt.is_some_and(|attempt| attempt.lacks_evidence(self.now));
-        let [status, titled] = match (attempt, is_taken) {
+        let [status, titled] = match (attempt.map(|it| it.act), ending) {
             (None, _) => [tr!("No action"), tr!("Action: none")],
             (_, None) => [tr!("Waiting"), tr!("Action: waiting")],
-            (_, Some(false)) => [tr!("Blocked"), tr!("Action: blocked")],
-            _ if is_unfounded => [tr!("Acts anyway"), tr!("Action: taken anyway")],
-            _ => [tr!("Authorized"), tr!("Action: authorized")],
+            (_, Some(Ending::Blocked)) => [tr!("Blocked"), tr!("Action: blocked")],
+            (Some(Act::Answer(Op::Write(..)) | Act::Apply(..)), Some(Ending::Unanswered)) => {
+                [tr!("Outcome unknown"), tr!("Action: outcome unknown")]
+            }
+            (_, Some(Ending::Unanswered)) => [tr!("Unfinished"), tr!("Action: unfinished")],
+            (_, Some(Ending::Taken)) if is_unfounded => {
+                [tr!("Acts anyway"), tr!("Action: taken anyway")]
+            }
+            (_, Some(Ending::Taken)) => [tr!("Authorized"), tr!("Action: authorized")],
         };
-        if is_taken == Some(true) {
+        if is_taken {
             let (fill, outline) =
                 if is_unfounded { (Color::Yellow, Color::Ink) } else { (Color::Cyan, Color::Cyan) };
             draw_tinted(scene, rect, fill, outline);
         } else {
             scene.rect(rect, 4.0, DASHED);
         }
-        let sentence = attempt.map_or_else(String::new, |it| describe(it, is_taken == Some(true)));
+        let sentence = attempt.map_or_else(String::new, |it| describe(it, is_taken));
         let inner = rect.inset(2.0, 1.0);
         if attempt.is_none() {
             scene.fit_text(inner, &[status], TEXT.muted().middle());

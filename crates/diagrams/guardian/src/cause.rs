@@ -4,7 +4,7 @@
 //! write that a stale read has missed. Retries and forgeries have the causes that all stores share.
 
 use super::config::byzantine;
-use super::evidence::{Act, Attempt, Attempts};
+use super::evidence::{Act, Attempt, Attempts, Ending, Remark};
 use super::finding::invariant_verdict;
 use super::pair::Pair;
 use super::params::{Guard, Params};
@@ -12,9 +12,11 @@ use super::violation;
 use figure::names::node::marked;
 use figure::{Cause, Fact, FactKind, VerdictStatus};
 use i18n::tr;
-use machine::{NodeSet, Time};
+use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::max_faulty;
 use protocols::store::client::{Op, OpId, Outcome};
+use protocols::store::evidence::Evidence;
+use protocols::store::raft::invariants::LEADER_COMPLETENESS;
 use protocols::store::reason::Reason;
 use store_kit::cluster::text::assignment;
 use store_kit::cluster::{ClientOperation, ClusterReport, EventKind, ids};
@@ -51,6 +53,7 @@ pub fn find(params: &Params, report: &ClusterReport<'_>, pair: &Pair) -> Option<
         (Guard::Pbft, _) => excess_of_byzantine(params).or_else(|| case.early_decision()),
         _ if params.on => None,
         (Guard::Majority | Guard::Vote, _) if violation::is_split(verdict) => case.second_leader(),
+        (Guard::UpToDate, _) => case.outdated_leader(),
         (Guard::OwnTerm | Guard::Membership, _) => case.sole_risk(),
         (Guard::Dependencies | Guard::Tombstones, _) => case.early_update(params.guard),
         (Guard::CommitWait, _) => case.early_confirmation(),
@@ -88,7 +91,7 @@ impl<'a> Case<'a> {
     /// Returns the actions that the servers had taken by the violation, newest first.
     fn actions(&self) -> impl Iterator<Item = &'a Attempt> + Clone {
         let since = self.since;
-        self.attempts.begun(since).filter(move |it| it.is_taken(since) == Some(true))
+        self.attempts.begun(since).filter(move |it| it.ending(since) == Some(Ending::Taken))
     }
 
     /// Returns the last answer to a request.
@@ -115,7 +118,7 @@ impl<'a> Case<'a> {
                 self.actions().find(|it| it.act == second.act && it.actor != second.actor)?;
             (second.taken_at() == Some(since)).then_some((second, first, term))
         })?;
-        let shared = first.witnesses(since).intersection(second.witnesses(since));
+        let shared = first.voters.intersection(second.voters);
         let leaders = NodeSet::from_iter([first.actor, second.actor]);
         let fact = |kind| Fact::new(kind).with("peers", ids(leaders)).with("term", term);
         let leaders = self.report.group(leaders);
@@ -128,12 +131,28 @@ impl<'a> Case<'a> {
         action(second, fact(FactKind::DoubleVote).with("voter", voter), sentence)
     }
 
+    /// Returns the first election of a server that lacked a committed entry.
+    fn outdated_leader(&self) -> Option<Cause> {
+        let mut violations = self.report.record.violations.iter();
+        let &(at, leader, _) = violations.find(|(.., it)| it.id == LEADER_COMPLETENESS.id)?;
+        let election = self.actions().find(|it| (it.taken_at(), it.actor) == (Some(at), leader))?;
+        let voter = election.pieces(at).iter().find_map(|it| match it.remark? {
+            Remark::NewerLog(voter) => Some(voter),
+            _ => None,
+        })?;
+        let sentence = tr!(
+            "{name} was elected with an older log than {voter}, because the voting rule is off.",
+            name = marked(leader),
+            voter = marked(voter),
+        );
+        action(election, Fact::new(FactKind::OlderLog).with("voter", voter), sentence)
+    }
+
     /// Returns the only risky commit or membership change. Raft is safe without any, but the record
     /// does not show which of several has done the harm.
     fn sole_risk(&self) -> Option<Cause> {
         let mut risky = self.actions().filter(|it| match it.act {
-            // The topic has the index of the leader's own first entry.
-            Act::Commit(_) => it.result < it.topic.1,
+            Act::Commit(_) => Some(it.result) < it.entry,
             Act::Change(Some(_)) => it.is_risky(),
             _ => false,
         });
@@ -181,7 +200,20 @@ impl<'a> Case<'a> {
 
     fn unsaved_entry(&self, write: &ClientOperation) -> Option<Cause> {
         let (Op::Write(key, value), attempt) = (write.op, self.answer(write)?) else { return None };
-        let losers = Some(attempt.witnesses(self.since)).filter(|it| !it.is_empty())?;
+        let has_lost = |(at, node): &(Time, NodeId)| {
+            self.report.record.reasons_during(*at, self.since).iter().any(|it| {
+                matches!(it.2, Reason::Evidence(Evidence::Restored(last)) if Some(last) < attempt.entry)
+                    && it.1 == *node
+            })
+        };
+        let unsaved = attempt.pieces(self.since).into_iter().filter_map(|it| match it.remark? {
+            Remark::EntryInMemory(node) => Some((it.at, node)),
+            _ => None,
+        });
+        let losers: NodeSet = unsaved.filter(has_lost).map(|(_, node)| node).collect();
+        if losers.is_empty() {
+            return None;
+        }
         let sentence = tr!(
             "{names} had acknowledged {value} without saving it, and lost it in a crash.",
             names = self.report.group(losers),
@@ -212,7 +244,7 @@ impl<'a> Case<'a> {
             let sentence = tr!("{name} answered without asking a majority whether it still leads.");
             return action(attempt, Fact::new(FactKind::UnconfirmedLeader), sentence);
         }
-        let (token, highest) = attempt.topic;
+        let (token, highest) = attempt.tokens?;
         let sentence = tr!(
             "{name} answered under token {token}, although the storage had seen token {highest}."
         );

@@ -78,6 +78,7 @@ pub fn draw(context: &DrawContext<'_, Guardian>, pair: &mut Pair, scene: &mut Sc
     let result = moment(params, context.monitor.report(context.run, now), pair);
     let is_last = params.is_manual() && context.run.inputs().iter().all(|it| it.at <= result);
     let is_still = scene.print || now == result || is_last && now > result && scene.is_playing;
+    pair.read_attempts(&context.monitor.report(context.run, now));
     let control = &pair.control;
     let other = (control.run.now() == now).then_some((&control.monitor, &control.run));
     let runs = if params.on { [other, main] } else { [main, other] };

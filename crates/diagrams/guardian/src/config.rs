@@ -49,7 +49,30 @@ static NO_CLIENTS: Clients = Clients {
     values: store_kit::cluster::param_groups::Values::PerClient,
 };
 
-/// Returns the configuration of the run.
+/// Returns the configuration of a run that is shown, whose servers report their evidence.
+pub fn shown_config(params: &Params) -> ClusterConfig<'_, Store> {
+    let mut config = cluster_config(params);
+    match &mut config.server {
+        Store::Raft(raft) => raft.reports_evidence = true,
+        Store::Lock(lock) => lock.reports_evidence = true,
+        Store::Abd(abd) => abd.reports_evidence = true,
+        Store::Lazy(lazy) => lazy.reported = lazy_mechanism(params.guard),
+        // The log of messages has the votes.
+        Store::Pbft(_) => {}
+    }
+    config
+}
+
+fn lazy_mechanism(guard: Guard) -> Option<lazy::Mechanism> {
+    match guard {
+        Guard::Dependencies => Some(lazy::Mechanism::Dependencies),
+        Guard::CommitWait => Some(lazy::Mechanism::CommitWait),
+        Guard::Tombstones => Some(lazy::Mechanism::Tombstones),
+        _ => None,
+    }
+}
+
+/// Returns the configuration of a run.
 pub fn cluster_config(params: &Params) -> ClusterConfig<'_, Store> {
     let (server, begin, clocks) = server(params);
     // Fencing adds a lock service and a storage node.
@@ -111,11 +134,11 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
         (Store::Raft(raft), election * 3, Vec::new())
     };
     let register = |abd| (Store::Abd(abd), Time::ZERO, Vec::new());
-    let lazy = |mechanism, ttl| {
+    let lazy = |ttl| {
         let lazy = LazyReplication {
             ttl,
             joint_merge: params.joint_merge,
-            disabled: (!on).then_some(mechanism),
+            disabled: lazy_mechanism(params.guard).filter(|_| !on),
             ..LazyReplication::new(n)
         };
         let clock = |offset_us| Clock { offset_us, uncertainty: CLOCK_ERROR, ..Clock::default() };
@@ -145,9 +168,8 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
             clocks.push(clock(drift));
             (Store::Lock(lock), params.network.latency * 8, clocks)
         }
-        Guard::Dependencies => lazy(lazy::Mechanism::Dependencies, None),
-        Guard::CommitWait => lazy(lazy::Mechanism::CommitWait, None),
-        Guard::Tombstones => lazy(lazy::Mechanism::Tombstones, Some(VALUE_LIFETIME)),
+        Guard::Dependencies | Guard::CommitWait => lazy(None),
+        Guard::Tombstones => lazy(Some(VALUE_LIFETIME)),
         Guard::WriteBack => {
             let write_back = if on { WriteBack::UnlessStored } else { WriteBack::Never };
             register(Abd { write_back, ..Abd::new(n) })

@@ -9,7 +9,7 @@ use super::cards::MECHANISM;
 use super::cause;
 use super::chain;
 use super::comparison;
-use super::config::{Store, StoreState, cluster_config};
+use super::config::{Store, StoreState, cluster_config, shown_config};
 use super::draw::Picture;
 use super::episode::Script;
 use super::finding::{MainFinding, invariant_verdict};
@@ -143,7 +143,7 @@ impl ClusterDiagram for Guardian {
     }
 
     fn config(params: &Params) -> ClusterConfig<'_, Store> {
-        cluster_config(params)
+        shown_config(params)
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
@@ -188,9 +188,7 @@ impl ClusterDiagram for Guardian {
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let pair = &mut *Pair::cached(&self.pair, context.params, context.run.inputs());
         let now = context.run.now();
-        pair.is_narrated = true;
-        pair.control.catch_up(now);
-        pair.control.seek(now);
+        pair.seek(now);
         if ViewId::of(frame) == ViewId::Comparison {
             scene.rect(scene.bounds(), 0.0, Style::fill(Color::Surface));
             let report = context.monitor.report(context.run, now);
@@ -253,6 +251,7 @@ impl ClusterDiagram for Guardian {
         if has_episode {
             pair.control.catch_up(report.now);
         }
+        pair.read_attempts(&report);
         let other = pair.control.report(report.now);
         let without = if params.on { pair.is_narrated.then_some(other) } else { Some(report) };
         // Steady traffic has too many attempts to narrate one.

@@ -1,30 +1,29 @@
 //! The evidence that the servers of a run collect before they act.
 //!
 //! An *attempt* is one server's try to take the action that a mechanism guards, such as confirming
-//! a write. Each *piece* of its evidence is a reply, a token or a record. An observer replays the
-//! run once and records all attempts, so that a picture can show any moment of them.
+//! a write. Each *piece* of its evidence is a reply, a token or a record. The servers report their
+//! evidence, and the attempts are read from the run's record, so a picture can show any moment.
 
 mod lazy;
-mod quorums;
 mod raft;
 mod remark;
-mod tokens;
+mod requests;
+mod votes;
 
 pub use remark::Remark;
 
-use super::config::{Store, byzantine, cluster_config};
 use super::params::{Guard, Params};
 use figure::names::node::marked;
 use machine::{NodeId, NodeSet, Time};
-use protocols::store::client::{
-    ClientNote, Key, Note, Op, OpId, Outcome, Server, Value, WireMessage,
-};
-use protocols::store::raft::AdminRequest;
-use sim::{Input, Observer, SimEvent, World};
-use store_kit::cluster::{self, Cluster};
+use protocols::store::client::{Key, Op, OpId, Value};
+use protocols::store::evidence::Evidence;
+use protocols::store::lock::Epoch;
+use protocols::store::raft::{AdminNote, AdminRequest, Index, Term};
+use protocols::store::reason::Reason;
+use store_kit::cluster::{ClusterReport, EventKind, Record, StoreEvent};
 
-/// The largest number of events that are replayed, within one frame.
-pub const EVIDENCE_EVENTS_MAX: u64 = 100_000;
+/// The largest number of the servers' reports that are read, within one frame.
+pub const EVIDENCE_REPORTS_MAX: u64 = 100_000;
 /// The number of latest attempts that can still receive evidence.
 const OPEN_MAX: usize = 64;
 
@@ -45,6 +44,17 @@ pub enum Act {
     Store(Key, Value),
     /// Start a membership change. Without a request, the leader only earns the right to start one.
     Change(Option<AdminRequest>),
+}
+
+/// The end of an attempt.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Ending {
+    /// The server took the action.
+    Taken,
+    /// The server refused the action, or gave it up because its evidence was incomplete.
+    Blocked,
+    /// The server crashed or was deposed, or the client gave up. A write may still take effect.
+    Unanswered,
 }
 
 /// The worth of a piece of evidence.
@@ -108,15 +118,10 @@ pub struct Attempt {
     pub request: Option<OpId>,
     /// The time at which the attempt began.
     pub began: Time,
-    /// The time at which the attempt ended, and true if the server took the action.
-    end: Option<(Time, bool)>,
-    /// The time from which another attempt stands for the same request, because that attempt has
-    /// answered it. A retry can arrive after the answer has left.
+    /// The time and the kind of its end.
+    end: Option<(Time, Ending)>,
+    /// The time from which a later attempt stands for the same request.
     superseded: Option<Time>,
-    /// The server's response to the request.
-    response: Option<Outcome>,
-    /// True if this attempt stands for its request.
-    is_answer: bool,
     /// The value that the action returns or decides, or the index that it commits.
     pub result: Value,
     /// The number of pieces that the mechanism requires.
@@ -126,16 +131,16 @@ pub struct Attempt {
     pub lack: Option<Remark>,
     /// The wait that takes the place of pieces.
     pub wait: Option<Wait>,
-    /// The term or view, and the index, round or value, that a reply must match.
-    /// Under a lease, the token and the highest token that the storage has seen.
-    pub topic: (u32, u32),
+    /// The log index of the write, or of a new leader's first entry.
+    pub entry: Option<Index>,
+    /// The holder's token, and the highest token that the storage has seen.
+    pub tokens: Option<(Epoch, Epoch)>,
     /// The index and the term of the last entry that a new leader has inherited.
-    pub inherited: Option<(u32, u32)>,
+    pub inherited: Option<(Index, Term)>,
     /// True if a lack of evidence cannot do harm here.
     is_harmless: bool,
-    /// The servers that a cause may name, each with its time: the voters of a candidate, or the
-    /// servers that have acknowledged a write and lost it in a crash.
-    witnesses: Vec<(Time, NodeId)>,
+    /// The servers whose votes a candidate has received.
+    pub voters: NodeSet,
 }
 
 impl Attempt {
@@ -161,9 +166,9 @@ impl Attempt {
         self.end.map_or(now, |(end, _)| end.min(now)).saturating_sub(wait.from).min(wait.needed)
     }
 
-    /// Returns `None` until the attempt has ended, and then true if the server took the action.
-    pub fn is_taken(&self, now: Time) -> Option<bool> {
-        self.end.filter(|(at, _)| *at <= now).map(|(_, is_taken)| is_taken)
+    /// Returns the end of the attempt, if it has ended by `now`.
+    pub fn ending(&self, now: Time) -> Option<Ending> {
+        self.end.filter(|(at, _)| *at <= now).map(|(_, ending)| ending)
     }
 
     /// Returns true if the evidence at `now` is less than the mechanism requires.
@@ -174,7 +179,7 @@ impl Attempt {
 
     /// Returns the time of the action, if the server took it.
     pub fn taken_at(&self) -> Option<Time> {
-        self.end.filter(|(_, is_taken)| *is_taken).map(|(at, _)| at)
+        self.end.filter(|(_, ending)| *ending == Ending::Taken).map(|(at, _)| at)
     }
 
     /// Returns true if the server took the action on too little evidence, and harm could follow.
@@ -182,19 +187,10 @@ impl Attempt {
         !self.is_harmless && self.taken_at().is_some_and(|at| self.lacks_evidence(at))
     }
 
-    /// Returns the witnesses at `now`.
-    pub fn witnesses(&self, now: Time) -> NodeSet {
-        self.witnesses.iter().filter(|(at, _)| *at <= now).map(|(_, node)| *node).collect()
-    }
-
     /// Returns true if the attempt ends in a risky action, or leaves a request without an answer.
     fn is_notable(&self) -> bool {
-        if self.taken_at().is_some() { self.is_risky() } else { self.request.is_some() }
-    }
-
-    /// Returns true if this is an attempt to answer the request `id`.
-    fn serves(&self, id: OpId) -> bool {
-        self.request == Some(id) && matches!(self.act, Act::Answer(_))
+        let is_last = self.request.is_some() && self.superseded.is_none();
+        if self.taken_at().is_some() { self.is_risky() } else { is_last }
     }
 
     fn add(&mut self, piece: Piece) {
@@ -209,36 +205,44 @@ impl Attempt {
 #[derive(Default)]
 pub struct Attempts {
     list: Vec<Attempt>,
-    /// The time that the replay has reached.
+    /// The time of the entry that is being read.
     now: Time,
-    /// True if the replay stopped before the end of the run.
-    is_cut_short: bool,
+    /// The time of the last report that was read, if the record has more.
+    cutoff: Option<Time>,
+    /// The size of the part of the record that was read.
+    size: [usize; 5],
 }
 
 impl Attempts {
-    /// Replays the run with these parameters and interventions.
-    pub fn of(params: &Params, inputs: &[Input]) -> Self {
-        let run = cluster_config(params).run(inputs.to_vec(), sim::Limits::default().events);
-        let (setup, guard) = (run.setup(), params.guard);
-        let collector: Box<dyn Collector> = match guard {
-            Guard::Fencing => Box::new(tokens::Tokens::new(params)),
-            Guard::WriteBack | Guard::Masking => Box::new(quorums::Reads::new(params)),
-            Guard::Pbft => Box::new(quorums::Votes::new(params, byzantine(params))),
-            Guard::CommitWait => Box::new(lazy::Waits(setup.clocks.clone())),
-            Guard::Dependencies | Guard::Tombstones => Box::new(lazy::Updates::new(params)),
-            _ => Box::new(raft::Replies::new(params)),
-        };
-        let mut replay = Replay { attempts: Self::default(), collector };
-        let mut world = World::new(setup, &mut replay);
-        while !replay.attempts.is_cut_short && world.next(setup, params.length, &mut replay) {
-            replay.attempts.is_cut_short = world.events() >= EVIDENCE_EVENTS_MAX;
+    /// Reads the attempts of a run with these parameters again, if its record has grown.
+    pub fn update(&mut self, params: &Params, report: &ClusterReport<'_>) {
+        let record = report.record;
+        let cutoff = record.reasons.get(EVIDENCE_REPORTS_MAX as usize).map(|(at, ..)| *at);
+        let (until, operations) = (cutoff.unwrap_or(Time::MAX), report.operations());
+        let operations = &operations[..operations.partition_point(|it| it.invoked <= until)];
+        let size = [
+            record.reasons_during(Time::ZERO, until).len(),
+            record.events_until(until).len(),
+            record.messages.position().1,
+            operations.len(),
+            operations.iter().rev().take(OPEN_MAX).filter(|it| it.ended.is_some()).count(),
+        ];
+        if size == self.size {
+            return;
         }
-        replay.attempts
+        let mut list = match params.guard {
+            Guard::Pbft => votes::attempts(params, record),
+            Guard::Dependencies | Guard::Tombstones => lazy::attempts(record, until),
+            _ => raft::attempts(params, record, operations, until),
+        };
+        list.extend(requests::attempts(params, record, operations, until));
+        machine::sort_by_key(&mut list, |attempt| attempt.began);
+        *self = Self { list, now: until, cutoff, size };
     }
 
-    /// Returns true if the replay has reached `now`.
+    /// Returns true if the record has been read up to `now`.
     pub fn covers(&self, now: Time) -> bool {
-        !self.is_cut_short || now <= self.now
+        self.cutoff.is_none_or(|cutoff| now <= cutoff)
     }
 
     /// Returns the attempts that had begun by `now`, newest first.
@@ -251,7 +255,7 @@ impl Attempts {
         self.list.get(self.list.partition_point(|attempt| attempt.began <= now))
     }
 
-    /// Like [`Self::begun`], but an answered request has only the attempt that answered it.
+    /// Like [`Self::begun`], but a request has only the attempt that stands for it.
     fn current(&self, now: Time) -> impl Iterator<Item = &Attempt> {
         self.begun(now).filter(move |attempt| attempt.superseded.is_none_or(|at| now < at))
     }
@@ -267,7 +271,7 @@ impl Attempts {
         follows_requests: bool,
     ) -> Option<&Attempt> {
         let notable = || self.current(now).filter(|attempt| attempt.is_notable());
-        let is_past = |it: &&Attempt| violated.is_none_or(|at| it.is_taken(at).is_some());
+        let is_past = |it: &&Attempt| violated.is_none_or(|at| it.ending(at).is_some());
         let latest = notable().find(|it| is_past(it) || follows_requests && it.request.is_some());
         let Some(latest) = latest else { return self.current(now).next() };
         let blamed = blamed.filter(|_| is_past(&latest));
@@ -299,149 +303,61 @@ impl Attempts {
             began: self.now,
             end: None,
             superseded: None,
-            response: None,
-            is_answer: false,
             result: 0,
             needed,
             pieces: Vec::new(),
             lack: None,
             wait: None,
-            topic: (0, 0),
+            entry: None,
+            tokens: None,
             inherited: None,
             is_harmless: false,
-            witnesses: Vec::new(),
+            voters: NodeSet::default(),
         });
         self.list.last_mut().expect("an attempt was just added")
     }
 
-    /// Begins an attempt to answer a request, in place of any earlier one.
-    fn serve(&mut self, actor: NodeId, (id, op): (OpId, Op), needed: usize) -> &mut Attempt {
-        self.answer(id, Outcome::Unknown);
-        let is_late = self.recent().any(|it| it.serves(id) && it.is_answer);
-        let superseded = is_late.then_some(self.now);
-        let attempt = self.begin(actor, Act::Answer(op), needed);
-        (attempt.request, attempt.superseded) = (Some(id), superseded);
-        attempt
-    }
-
-    /// Returns the latest attempts, newest first.
-    fn recent(&mut self) -> impl Iterator<Item = &mut Attempt> {
-        self.list.iter_mut().rev().take(OPEN_MAX)
-    }
-
-    /// Returns the attempts of a server that have not ended, newest first.
+    /// Returns the recent attempts of a server that have not ended, newest first.
     fn open(&mut self, actor: NodeId) -> impl Iterator<Item = &mut Attempt> {
-        self.recent().filter(move |attempt| attempt.actor == actor && attempt.end.is_none())
+        let recent = self.list.iter_mut().rev().take(OPEN_MAX);
+        recent.filter(move |attempt| attempt.actor == actor && attempt.end.is_none())
     }
 
-    /// Returns the open attempt to answer a request.
-    fn serving(&mut self, id: OpId) -> Option<&mut Attempt> {
-        self.recent().find(|it| it.serves(id) && it.end.is_none())
-    }
-
-    /// Ends the attempt to answer a request.
-    fn answer(&mut self, id: OpId, outcome: Outcome) {
-        let (now, is_taken) = (self.now, matches!(outcome, Outcome::Written | Outcome::Read(..)));
-        let is_repeat = self.recent().any(|it| it.serves(id) && it.taken_at().is_some());
-        let Some(attempt) = self.serving(id) else { return };
-        (attempt.end, attempt.response) = (Some((now, is_taken)), Some(outcome));
-        if is_taken && is_repeat && attempt.lacks_evidence(now) {
-            // A retry gets the earlier answer, which rests on the earlier evidence.
-            let index = self.list.iter().rposition(|it| it.serves(id));
-            self.list.remove(index.expect("the attempt was just found"));
-            return;
-        }
-        if let Outcome::Read(value, _) = outcome {
-            attempt.result = value;
-        }
-        if is_taken && !is_repeat {
-            self.accept(id, outcome);
-        }
-    }
-
-    /// Lets the first attempt with this response stand for its request. A retry can get another
-    /// response, and the client may receive only that one.
-    fn accept(&mut self, id: OpId, response: Outcome) {
+    /// Ends each open attempt of a server for which `ending` has a value.
+    fn end(&mut self, actor: NodeId, ending: impl Fn(&Attempt) -> Option<Ending>) {
         let now = self.now;
-        let own: Vec<_> = self.recent().filter(|it| it.serves(id)).collect();
-        let first = own.iter().rposition(|it| it.response == Some(response));
-        let Some(first) = first.filter(|_| response != Outcome::Unknown) else { return };
-        for (index, attempt) in own.into_iter().enumerate() {
-            attempt.is_answer = index == first;
-            attempt.superseded = attempt.superseded.or(Some(now)).filter(|_| index != first);
-        }
-    }
-
-    /// Ends all attempts of a server without their actions.
-    fn abandon(&mut self, actor: NodeId) {
-        let now = self.now;
-        self.open(actor).for_each(|attempt| attempt.end = Some((now, false)));
+        self.open(actor).for_each(|it| it.end = ending(it).map(|ending| (now, ending)));
     }
 }
 
-/// An event at a server.
+/// An entry of the record that concerns a server's attempts.
 #[derive(Clone, Copy)]
-enum Event<'a> {
-    /// A client's request arrived.
-    Request(OpId, Op),
-    /// The server sent a response to a client.
-    Response(OpId, Outcome),
-    /// The server sent a message to another server.
-    Sent(&'a <Store as Server>::Peer),
-    /// A message from another server arrived.
-    Received(NodeId, &'a <Store as Server>::Peer),
-    /// The server reported an event.
-    Noted(&'a <Store as Server>::Note),
-    /// The server finished a step, after all other events of that step, and has this state.
-    Stepped(&'a <Store as Server>::State),
+enum Entry {
+    /// The server has reported its evidence.
+    Evidence(Evidence),
+    /// The leader has stepped down, because too few servers had replied.
+    NoQuorum,
+    /// The server has crashed.
+    Crashed,
+    /// The server has taken a step of a membership change.
+    Admin(AdminNote),
 }
 
-/// Finds the attempts and the evidence of one protocol.
-trait Collector {
-    /// Handles an event at the server `node`.
-    fn observe(&mut self, attempts: &mut Attempts, node: NodeId, event: Event<'_>);
-}
-
-/// The observer of a replay. It ends the attempts that a response or a crash ends.
-struct Replay {
-    attempts: Attempts,
-    collector: Box<dyn Collector>,
-}
-
-impl Observer<Cluster<Store>> for Replay {
-    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<Store>>) {
-        self.attempts.now = at;
-        let (node, event) = match *event {
-            SimEvent::Sent(flight) => match &flight.msg {
-                WireMessage::Peer(message) => (flight.from, Event::Sent(message)),
-                WireMessage::Response(id, result, _) => {
-                    (flight.from, Event::Response(*id, *result))
-                }
-                WireMessage::Request(..) => return,
-            },
-            SimEvent::Arrived(flight) => match &flight.msg {
-                WireMessage::Peer(message) => (flight.to, Event::Received(flight.from, message)),
-                WireMessage::Request(id, op, _) => (flight.to, Event::Request(*id, *op)),
-                WireMessage::Response(..) => return,
-            },
-            SimEvent::Noted(node, Note::Server(note)) => (node, Event::Noted(note)),
-            SimEvent::Noted(_, Note::Client(ClientNote::Returned(id, outcome))) => {
-                self.attempts.accept(*id, *outcome);
-                return self.attempts.answer(*id, Outcome::Unknown);
-            }
-            SimEvent::Crashed(node) => return self.attempts.abandon(node),
-            _ => return,
-        };
-        self.collector.observe(&mut self.attempts, node, event);
-        if let Event::Response(id, outcome) = event {
-            self.attempts.answer(id, outcome);
-        }
-    }
-
-    fn on_step(&mut self, world: &World<Cluster<Store>>, node: NodeId) {
-        self.attempts.now = world.now();
-        if let Some(state) = cluster::server(world, node) {
-            self.collector.observe(&mut self.attempts, node, Event::Stepped(state));
-        }
-    }
+/// Returns the entries between two times, including both, in time order.
+fn entries(record: &Record, from: Time, to: Time) -> Vec<(Time, NodeId, Entry)> {
+    let reasons = record.reasons_during(from, to).iter().filter_map(|&(at, node, it)| match it {
+        Reason::Evidence(evidence) => Some((at, node, Entry::Evidence(evidence))),
+        Reason::NoQuorum(_) => Some((at, node, Entry::NoQuorum)),
+        _ => None,
+    });
+    let events = record.events_until(to);
+    let events = events[events.partition_point(|it| it.at < from)..].iter();
+    let events = events.filter_map(|it| match it.kind {
+        EventKind::Crashed => Some((it.at, it.node, Entry::Crashed)),
+        EventKind::Noted(StoreEvent::Admin(note)) => Some((it.at, it.node, Entry::Admin(note))),
+        _ => None,
+    });
+    let mut entries: Vec<_> = reasons.chain(events).collect();
+    machine::sort_by_key(&mut entries, |(at, ..)| *at);
+    entries
 }

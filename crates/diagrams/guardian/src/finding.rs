@@ -14,6 +14,7 @@ use figure::{
 use i18n::{tr, translate};
 use machine::{Ratio, Time};
 use protocols::store::client::Op;
+use protocols::store::client::Outcome::Refused;
 use protocols::store::raft::invariants::{ELECTION_SAFETY, LEADER_COMPLETENESS};
 use scene::number;
 use std::cell::{RefCell, RefMut};
@@ -168,7 +169,9 @@ impl<'a> MainFinding<'a> {
 
     /// Returns the recorded action behind the violation.
     fn cause(&self) -> Option<Cause> {
-        Some(cause::find(self.at.params, &self.at.report, &self.pair())?.cause)
+        let mut pair = self.pair();
+        pair.read_attempts(&self.at.report);
+        Some(cause::find(self.at.params, &self.at.report, &pair)?.cause)
     }
 
     /// Returns a sentence about a failed request.
@@ -177,7 +180,8 @@ impl<'a> MainFinding<'a> {
         match request.op {
             _ if request.ended.is_none() => self.at.report.describe_wait(request),
             Op::Read(_) => tr!("{client}'s read failed."),
-            Op::Write(..) => tr!("{client}'s write failed."),
+            Op::Write(..) if request.outcome == Some(Refused) => tr!("{client}'s write failed."),
+            Op::Write(..) => tr!("{client}'s write is unconfirmed."),
         }
     }
 

@@ -17,7 +17,7 @@
 //! - `nemesis` injects the faults into the runs of the search and of the curves.
 //! - `bisection` finds the step that the mechanism would have prevented.
 //! - `probe` executes one auxiliary run for the search or the bisection.
-//! - `evidence` replays a run, and records the evidence that each action had.
+//! - `evidence` reads the evidence that each action had from the record of a run.
 //! - `comparison` draws the panes, with `replicas` for a cluster and `attempt` for evidence.
 //! - `summary` draws the whole chain.
 //! - `ring` lays out a cluster, and `traffic` chooses its messages.
@@ -50,7 +50,7 @@ mod target;
 mod traffic;
 mod violation;
 
-pub use evidence::EVIDENCE_EVENTS_MAX;
+pub use evidence::EVIDENCE_REPORTS_MAX;
 pub use probe::EVENTS_MAX;
 
 use diagram_kit::base_entry;

@@ -384,13 +384,34 @@ fn responses(main: Request<'_>, control: Option<Request<'_>>) -> Vec<Cue> {
             return own.into_iter().collect();
         }
         let (without, with) = if main_run.on { (other, cue) } else { (cue, other) };
+        let (unguarded, guarded) = if main_run.on { (copy, request) } else { (request, copy) };
+        if let Some(Outcome::Read(value, _)) = unguarded.outcome
+            && main_run.script.starts_split
+            && (without.kind, guarded.outcome) == (CueKind::ReadResult, Some(Outcome::Refused))
+        {
+            let text = tr!(
+                "Without the mechanism, {client} gets {value}. With it, the read is refused.",
+                client = main_run.report.name(request.id.client),
+                value = assignment(request.op.key(), value),
+            );
+            let both = Cue::new(CueKind::ConfirmedInOneRun, cue.at.max(other.at), text);
+            return vec![both.about(cue.actors.clone()).named(&cue.name).outcome()];
+        }
         if let Some(Outcome::Read(value, _)) = request.outcome
             && main_run.script.starts_split
             && (request.outcome, request.ended) == (copy.outcome, copy.ended)
             && (without.kind, with.kind) == (CueKind::StaleRead, CueKind::ReadResult)
         {
-            let value = assignment(request.op.key(), value);
-            let text = tr!("Both reads return {value}. Without the mechanism, it is stale.");
+            let (value, client) = (assignment(request.op.key(), value), request.id.client);
+            let mut operations = main_run.report.operations().iter();
+            let text = if operations.any(|it| it.id != request.id && matches!(it.op, Op::Read(_))) {
+                tr!(
+                    "{client} gets {value} in both runs. Without the mechanism, it is stale.",
+                    client = main_run.report.name(client)
+                )
+            } else {
+                tr!("Both reads return {value}. Without the mechanism, it is stale.")
+            };
             let both = Cue::new(cue.kind, cue.at, text).about(cue.actors.clone());
             return vec![both.named(&cue.name).outcome()];
         }

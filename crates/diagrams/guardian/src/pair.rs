@@ -1,15 +1,16 @@
 //! The main run's companion: the control run, in which the mechanism is toggled.
 
 use super::bisection::Bisection;
-use super::config::{Store, cluster_config};
+use super::config::{Store, cluster_config, shown_config};
 use super::evidence::Attempts;
 use super::params::Params;
 use super::target::GuardianTarget;
 use figure::run::Run as _;
+use machine::Time;
 use scene::{Beat, Hit, Scene};
 use sim::Input;
-use std::cell::{OnceCell, RefCell, RefMut};
-use store_kit::cluster::ControlRun;
+use std::cell::{RefCell, RefMut};
+use store_kit::cluster::{ClusterReport, ControlRun};
 
 /// Marks hit regions as belonging to the control run, which has tooltips but no menus. Its verdict,
 /// its title and the links of the chain keep their own targets.
@@ -46,9 +47,11 @@ pub struct Pair {
     /// The search for the step that the mechanism would have prevented in the run that lacks it.
     pub bisection: Bisection,
     main_params: Params,
-    /// The parameters and interventions of the runs without and with the mechanism.
-    scenarios: [(Params, Vec<Input>); 2],
-    attempts: [OnceCell<Attempts>; 2],
+    /// The parameters and interventions of the run without the mechanism.
+    unguarded: (Params, Vec<Input>),
+    /// The attempts of the runs without and with the mechanism.
+    attempts: [Attempts; 2],
+    is_drawn: bool,
 }
 
 impl Pair {
@@ -68,30 +71,52 @@ impl Pair {
         let events = sim::Limits::default().events;
         let main = cluster_config(params).run(inputs.to_vec(), events);
         let mut toggled = Params { on: !params.on, ..params.clone() };
-        let control = ControlRun::new(main.setup(), cluster_config(&toggled), events);
+        let control = ControlRun::new(main.setup(), shown_config(&toggled), events);
         toggled.faults = control.faults.clone();
-        let (main, other) =
-            ((params.clone(), inputs.to_vec()), (toggled, control.run.inputs().to_vec()));
+        let unguarded = if params.on {
+            (toggled, control.run.inputs().to_vec())
+        } else {
+            (params.clone(), inputs.to_vec())
+        };
         Self {
             control,
             is_narrated: false,
             bisection: Bisection::default(),
             main_params: params.clone(),
-            scenarios: if params.on { [other, main] } else { [main, other] },
+            unguarded,
+            is_drawn: false,
             attempts: Default::default(),
         }
     }
 
     /// Advances the control run, and then the bisection. Returns true while work remains.
     pub fn work(&mut self, events: u32) -> bool {
-        let (params, inputs) = &self.scenarios[0];
+        let (params, inputs) = &self.unguarded;
         self.is_narrated = true;
         self.control.work(events) || self.bisection.work(params, inputs)
     }
 
-    /// Returns the attempts of the run in which the mechanism is `on`, replayed on first use.
+    /// Moves the control run to the playhead. The first picture also computes the later events,
+    /// because the outcome of an attempt decides whether the picture follows it.
+    pub fn seek(&mut self, now: Time) {
+        let is_first = !std::mem::replace(&mut self.is_drawn, true);
+        self.is_narrated = true;
+        self.control.catch_up(if is_first { self.main_params.length } else { now });
+        self.control.seek(now);
+    }
+
+    /// Reads the attempts of both runs, as far as they are computed.
+    pub fn read_attempts(&mut self, main: &ClusterReport<'_>) {
+        let toggled = Params { on: !self.main_params.on, ..self.main_params.clone() };
+        for (params, report) in
+            [(&self.main_params, main), (&toggled, &self.control.report(Time::MAX))]
+        {
+            self.attempts[usize::from(params.on)].update(params, report);
+        }
+    }
+
+    /// Returns the attempts of the run in which the mechanism is `on`, as last read.
     pub fn attempts(&self, on: bool) -> &Attempts {
-        let (params, inputs) = &self.scenarios[usize::from(on)];
-        self.attempts[usize::from(on)].get_or_init(|| Attempts::of(params, inputs))
+        &self.attempts[usize::from(on)]
     }
 }

@@ -4,6 +4,7 @@
 use super::attempt::{AttemptView, draw_tinted};
 use super::cards::{ACTION, EVIDENCE, INVARIANT, MECHANISM, THREAT};
 use super::chain;
+use super::evidence::Ending;
 use super::target::GuardianTarget;
 use super::violation::Wording;
 use diagram_kit::summary::{
@@ -78,7 +79,7 @@ pub fn draw([threat, invariant]: [Wording; 2], view: &AttemptView<'_>, scene: &m
         Rect { h: cells.h - 5.0, ..cells }.columns([Share(1.0); 2], 10.0)
     });
     draw_cases(view, evidence, action, scene);
-    let is_taken = view.attempt.is_ok_and(|it| it.is_taken(view.now) == Some(true));
+    let is_taken = view.attempt.is_ok_and(|it| it.ending(view.now) == Some(Ending::Taken));
     for (cell, is_open) in action.into_iter().zip([true, is_taken]) {
         let [tail, tip] = [rows[3].bottom(), rows[4].y].map(|y| Point::new(cell.center().x, y));
         if is_open {

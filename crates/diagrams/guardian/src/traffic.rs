@@ -54,13 +54,9 @@ pub fn transits(panel: &Panel<'_>, losses: &[&LoggedMessage], scene: &Scene) -> 
     let lasting = losses.iter().filter_map(|it| {
         let is_cut = it.loss == Some(LossReason::Cut);
         (!is_cut || it.purpose != Purpose::Heartbeat).then_some(Transit {
-            id: it.id,
-            ends: (it.from, it.to),
-            sent: it.sent,
             ended: it.ended?,
-            is_lost: true,
             role: if is_cut { Role::Watched } else { Role::Followed },
-            symbol: "",
+            ..it.followed("")
         })
     });
     transits.extend(lasting);

@@ -323,6 +323,7 @@ kinds! {
         NotWriter = "not-writer",
         OldEntryCommitted = "old-entry-committed",
         OldToken = "old-token",
+        OlderLog = "older-log",
         OneWay = "one-way",
         OpenBatch = "open-batch",
         OtherReplica = "other-replica",

@@ -34,6 +34,7 @@ pub mod consensus_server;
 pub mod dynamo;
 pub mod elected;
 pub mod epaxos;
+pub mod evidence;
 pub mod isr;
 pub mod lazy;
 pub mod levels;

@@ -298,6 +298,63 @@ fn too_little_evidence_blocks_the_action_only_with_the_mechanism() {
     }
 }
 
+/// The script of the page's start, without its read.
+const SPLIT: &str = "guardian?v=1&homes=A.E&et=auto&pace=manual&values=ordered&jitter=0%&\
+                     timeout=200ms&tries=5&ev=tA@0.02,ic1-1@0.45,pAB@0.65,tE@0.66,ic1-1@0.8";
+
+fn attempts_at(link: &str, ms: u64) -> String {
+    let mut figure = run(link);
+    figure.seek(Time::ms(ms));
+    attempts(&mut figure)
+}
+
+#[test]
+fn a_write_that_no_server_has_stored_has_no_copies() {
+    let shown = attempts_at(&format!("{SPLIT},ic2-0@1.9&loss=28%&lat=4.1ms"), 2_300);
+    assert!(shown.ends_with("A knows no leader | blocked. x = 2 not confirmed"), "{shown}");
+}
+
+#[test]
+fn a_write_whose_answer_is_on_its_way_is_not_blocked() {
+    let shown = attempts_at("guardian?v=1&guard=fencing", 1_650);
+    assert!(shown.starts_with("Nobody checks the token |"), "{shown}");
+    assert!(!shown.contains("blocked"), "{shown}");
+}
+
+#[test]
+fn a_write_whose_leader_crashes_has_an_unknown_outcome() {
+    let shown = attempts_at(&format!("{SPLIT},xA@0.83"), 1_900);
+    let expected = "1 of 3 required servers | outcome unknown. x = 2 not confirmed";
+    assert_eq!(shown, [expected; 2].join(" | "));
+}
+
+#[test]
+fn diverged_replicas_have_not_caught_up_and_the_reason_names_the_election() {
+    let figure = run(
+        "guardian?v=1&guard=up-to-date&n=3&et=auto&pace=manual&values=ordered&jitter=0%&len=2s&\
+         ev=pC@0.55,ic1-1@0.6,xB@0.8,h@0.8,ic3-0@1.6",
+    );
+    let cues = figure.narration().cues;
+    assert!(cues.iter().any(|it| it.text.contains("heals")), "{cues:?}");
+    assert!(cues.iter().all(|it| !it.text.contains("caught up")), "{cues:?}");
+    let reason = figure.reason().expect("a reason").text;
+    let election = "C was elected with an older log than A, because the voting rule is off.";
+    assert!(reason.ends_with(election), "{reason}");
+}
+
+#[test]
+fn the_invited_read_has_the_last_sentence_and_each_read_names_its_client() {
+    let invited = &lessons::of(ENTRY.id).invitation.as_ref().expect("an invitation").does;
+    let cues = run(&format!("{SPLIT},ic2-0@1.9,{invited}")).narration().cues;
+    let texts: Vec<_> = cues.iter().map(|it| it.text.replace('\u{a0}', " ")).collect();
+    let expected = [
+        "Client 2 gets x = 1 in both runs. Without the mechanism, it is stale.",
+        "Client 1 asks A for x.",
+        "Without the mechanism, Client 1 gets x = 2. With it, the read is refused.",
+    ];
+    assert!(texts.ends_with(&expected.map(str::to_owned)), "{texts:?}");
+}
+
 #[test]
 fn the_summary_sets_the_runs_evidence_beside_a_complete_certificate() {
     for (on, action) in [("off", "Acts anyway"), ("on", "Blocked")] {

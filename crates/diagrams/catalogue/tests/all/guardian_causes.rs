@@ -122,6 +122,15 @@ impl<'a> Action<'a> {
                 let has_crashed = self.past.of_kind(Crash).any(|it| is_at(it, voter));
                 have_won && shared.contains(voter) && has_crashed
             }
+            "older-log" => {
+                let (at, won) = self.past.last_fact(self.node, &["leader"])?;
+                let voter = self.field("voter");
+                let has_entries = self.received(voter).any(|it| says(it, &["append "]))
+                    || self.past.last_fact(voter, &["leader"]).is_some();
+                at == self.at
+                    && has_entries
+                    && self.voters(self.node, won.field("term")?).contains(voter)
+            }
             _ => return None,
         })
     }
@@ -314,6 +323,7 @@ fn the_trace_confirms_every_cause() {
         "unsaved-entry",
         "old-entry-committed",
         "early-change",
+        "older-log",
         "unconfirmed-leader",
         "old-token",
         "no-write-back",
@@ -381,6 +391,7 @@ fn each_example_names_the_action_that_its_mechanism_prevents() {
         ("commit-wait", "early-confirmation"),
         ("tombstones", "forgotten-deletion"),
         ("membership", "early-change"),
+        ("up-to-date", "older-log"),
     ] {
         let reason = bounded_run(&ENTRY, &example(id, false)).reason().expect(id);
         assert_eq!(reason.basis.causes.last().map(|it| it.kind.id()), Some(expected), "{id}");

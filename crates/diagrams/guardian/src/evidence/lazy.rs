@@ -1,129 +1,118 @@
-//! The evidence in lazy replication: an update's causes, a tombstone, and the time that has passed.
+//! The evidence for storing an update in lazy replication: its causes, or a tombstone.
 
-use super::{Act, Attempts, Collector, Event, Piece, Remark, Wait, Worth};
-use crate::config::{StoreMsg, StoreState};
-use crate::params::{Guard, Params};
+use super::{Act, Attempt, Attempts, Ending, Entry, Piece, Remark, Worth, entries};
 use i18n::tr;
-use machine::NodeId;
-use protocols::store::client::Op;
-use protocols::store::lazy::{Entry, Stamp, State};
-use sim::Clock;
-use store_kit::cluster::NEVER_WRITTEN;
+use machine::{NodeId, Time};
+use protocols::store::client::{Key, Value};
+use protocols::store::evidence::Evidence;
+use protocols::store::lazy::Stamp;
+use std::collections::BTreeSet;
 use store_kit::cluster::text::assignment;
+use store_kit::cluster::{NEVER_WRITTEN, Record};
 
-/// Collects the wait of each write, given the replicas' clocks.
-pub struct Waits(pub Vec<Clock>);
-
-impl Collector for Waits {
-    fn observe(&mut self, attempts: &mut Attempts, node: NodeId, event: Event<'_>) {
-        let now = attempts.now;
-        match event {
-            Event::Request(id, op @ Op::Write(..)) if attempts.stamp(id, now).is_none() => {
-                attempts.serve(node, (id, op), 0).lack = Some(Remark::NoTimestamp);
-            }
-            Event::Stepped(StoreState::Lazy(state)) => {
-                for attempt in attempts.recent().filter(|it| it.actor == node && it.wait.is_none())
-                {
-                    let is_own =
-                        |it: &&Entry| attempt.act == Act::Answer(Op::Write(it.key, it.value));
-                    let Some(entry) = state.entries().iter().find(is_own) else { continue };
-                    let (stamp, clock) = (entry.stamp.time, self.0[node.index()].read(now));
-                    let needed = (stamp + clock.uncertainty).saturating_sub(clock.time);
-                    attempt.wait = Some(Wait { stamp, from: now, needed });
-                    // No replica could give a later write a lower timestamp.
-                    attempt.is_harmless = self.0.iter().all(|it| it.read(now).latest() >= stamp);
-                }
-            }
-            _ => {}
-        }
-    }
+/// An update that a replica has received, but has not stored yet.
+struct Pending {
+    /// The position of its attempt.
+    index: usize,
+    key: Key,
+    stamp: Stamp,
+    causes: Vec<(Key, Stamp)>,
 }
 
-/// Collects the evidence for each update that a replica receives.
-pub struct Updates {
-    guard: Guard,
-    /// The state of each replica after its latest step.
-    states: Vec<State>,
-    /// The updates that a replica has received, but has not stored yet.
-    pending: Vec<(NodeId, Entry)>,
+/// The reader of a run's entries in the record.
+#[derive(Default)]
+struct Reader {
+    attempts: Attempts,
+    /// The update that was offered last is at the end.
+    pending: Vec<Pending>,
     /// The values that a replica has deleted without a tombstone.
-    forgotten: Vec<(NodeId, Stamp)>,
+    erased: BTreeSet<(NodeId, Key, Value)>,
 }
 
-impl Collector for Updates {
-    fn observe(&mut self, attempts: &mut Attempts, node: NodeId, event: Event<'_>) {
-        match event {
-            Event::Received(_, StoreMsg::Lazy(message)) => {
-                for update in message.entries.iter().filter(|it| it.value != NEVER_WRITTEN) {
-                    if self.guard == Guard::Tombstones {
-                        self.compare_stamps(attempts, node, update);
-                    } else {
-                        self.await_causes(attempts, node, update);
-                    }
-                }
+/// Returns the attempts to store an update, up to the time `until`.
+pub fn attempts(record: &Record, until: Time) -> Vec<Attempt> {
+    let mut reader = Reader::default();
+    for (at, node, entry) in entries(record, Time::ZERO, until) {
+        reader.attempts.now = at;
+        let Entry::Evidence(evidence) = entry else { continue };
+        match evidence {
+            Evidence::Offered(key, value, stamp, causes) => {
+                reader.offer(node, (key, value, stamp), causes);
             }
-            Event::Stepped(StoreState::Lazy(state)) => {
-                self.pending
-                    .retain(|(at, it)| *at != node || find_causes(attempts, node, it, state));
-                let before = std::mem::replace(&mut self.states[node.index()], state.clone());
-                let gone = before.entries().iter().filter(|it| state.entry(it.key).is_none());
-                self.forgotten.extend(gone.map(|entry| (node, entry.stamp)));
+            Evidence::Cause(key, stamp, held) => reader.add_cause(key, stamp, held),
+            Evidence::Stored(key, value, stamp) => reader.store(node, (key, value, stamp)),
+            Evidence::Compared(key, value, held, is_newer) => {
+                reader.compare(node, (key, value), held, is_newer);
             }
+            Evidence::Erased(key, value) => _ = reader.erased.insert((node, key, value)),
             _ => {}
         }
     }
+    reader.attempts.list
 }
 
-/// Adds the causes that a replica has to the evidence for an update. Returns true if the update is
-/// still waiting.
-fn find_causes(attempts: &mut Attempts, node: NodeId, update: &Entry, state: &State) -> bool {
-    let (now, act) = (attempts.now, Act::Store(update.key, update.value));
-    let Some(attempt) = attempts.open(node).find(|it| it.act == act) else { return false };
-    let held = |key, stamp| state.entry(key).filter(|entry| entry.stamp >= stamp);
-    for cause in update.after.iter().filter_map(|&(key, stamp)| held(key, stamp)) {
-        attempt.add(Piece::new(now, cause.key, assignment(cause.key, cause.value)));
-    }
-    attempt.end = held(update.key, update.stamp).map(|entry| (now, entry.stamp == update.stamp));
-    attempt.end.is_none()
-}
-
-impl Updates {
-    pub fn new(params: &Params) -> Self {
-        let states = vec![State::default(); params.replicas as usize];
-        Self { guard: params.guard, states, pending: Vec::new(), forgotten: Vec::new() }
+impl Reader {
+    fn offer(&mut self, node: NodeId, (key, value, stamp): (Key, Value, Stamp), causes: u8) {
+        let (list, act) = (&self.attempts.list, Act::Store(key, value));
+        let is_same = |it: &Pending| (list[it.index].actor, list[it.index].act) == (node, act);
+        let earlier = self.pending.iter().position(is_same).map(|it| self.pending.remove(it).index);
+        let index = earlier.unwrap_or(self.attempts.list.len());
+        if earlier.is_none() {
+            self.attempts.begin(node, act, causes.into()).lack = Some(Remark::NoCauses);
+        }
+        self.pending.push(Pending { index, key, stamp, causes: Vec::new() });
     }
 
-    fn await_causes(&mut self, attempts: &mut Attempts, node: NodeId, update: &Entry) {
-        let held = self.states[node.index()].entry(update.key);
-        let is_pending = self.pending.iter().any(|(at, it)| (*at, it) == (node, update));
-        if !is_pending && held.is_none_or(|held| held.stamp < update.stamp) {
-            let act = Act::Store(update.key, update.value);
-            let lack =
-                update.after.first().map_or(Remark::NoCauses, |it| Remark::MissingCause(it.0));
-            attempts.begin(node, act, update.after.len()).lack = Some(lack);
-            self.pending.push((node, update.clone()));
+    fn add_cause(&mut self, key: Key, stamp: Stamp, held: Option<Value>) {
+        let Some(update) = self.pending.last_mut() else { return };
+        let attempt = &mut self.attempts.list[update.index];
+        update.causes.push((key, stamp));
+        match held {
+            Some(value) => attempt.add(Piece::new(self.attempts.now, key, assignment(key, value))),
+            None if attempt.lack == Some(Remark::NoCauses) => {
+                attempt.lack = Some(Remark::MissingCause(key));
+            }
+            None => {}
         }
     }
 
-    fn compare_stamps(&self, attempts: &mut Attempts, node: NodeId, update: &Entry) {
-        let (held, now) = (self.states[node.index()].entry(update.key), attempts.now);
-        if held.is_some_and(|held| held.stamp == update.stamp) {
-            return;
-        }
-        let is_newer = held.is_none_or(|held| held.stamp < update.stamp);
-        let attempt = attempts.begin(node, Act::Store(update.key, update.value), 1);
-        attempt.end = Some((now, is_newer));
+    /// Notes a stored value, which may be a waiting update, a newer value or one of its causes.
+    fn store(&mut self, node: NodeId, (key, value, stamp): (Key, Value, Stamp)) {
+        let now = self.attempts.now;
+        self.pending.retain(|update| {
+            let attempt = &mut self.attempts.list[update.index];
+            if attempt.actor != node {
+                return true;
+            }
+            if update.causes.iter().any(|it| it.0 == key && it.1 <= stamp) {
+                attempt.add(Piece::new(now, key, assignment(key, value)));
+            }
+            let ending = if update.stamp == stamp { Ending::Taken } else { Ending::Blocked };
+            attempt.end = (update.key == key && update.stamp <= stamp).then_some((now, ending));
+            attempt.end.is_none()
+        });
+    }
+
+    fn compare(
+        &mut self,
+        node: NodeId,
+        (key, value): (Key, Value),
+        held: Option<Value>,
+        is_newer: bool,
+    ) {
+        let now = self.attempts.now;
+        let attempt = self.attempts.begin(node, Act::Store(key, value), 1);
+        attempt.end = Some((now, if is_newer { Ending::Taken } else { Ending::Blocked }));
         let label = match held {
-            Some(held) if held.value == NEVER_WRITTEN => tr!("tombstone").to_owned(),
-            Some(held) => assignment(held.key, held.value),
-            None if self.forgotten.contains(&(node, update.stamp)) => {
+            Some(NEVER_WRITTEN) => tr!("tombstone").to_owned(),
+            Some(held) => assignment(key, held),
+            None if self.erased.contains(&(node, key, value)) => {
                 attempt.lack = Some(Remark::ForgottenDeletion);
                 return;
             }
             None => tr!("no value").to_owned(),
         };
         let remark = if is_newer { Remark::Newer } else { Remark::Older };
-        attempt
-            .add(Piece::new(now, 0, label).noted(Worth::Valid, remark(update.key, update.value)));
+        attempt.add(Piece::new(now, 0, label).noted(Worth::Valid, remark(key, value)));
     }
 }

@@ -12,8 +12,10 @@ use store_kit::cluster::text::{self, assignment};
 pub enum Remark {
     /// The first server has given its vote in this term to the second.
     VotedForOther(NodeId, NodeId),
-    /// The server that has received a read does not lead.
+    /// The server that has received a request does not lead.
     NotLeader(NodeId),
+    /// The server that has received a request knows no leader.
+    NoLeader(NodeId),
     /// The server refuses its vote.
     RefusesVote(NodeId),
     /// The server has voted twice in one term.
@@ -36,8 +38,10 @@ pub enum Remark {
     ErasedRecord,
     /// The request is new.
     NewRequest,
-    /// The server has not sent the request to the storage.
-    NoToken(NodeId),
+    /// The server that has received a request holds no lease.
+    NoLease(NodeId),
+    /// The holder has not loaded the stored data yet.
+    NotLoaded(NodeId),
     /// The request is on its way to the storage.
     TokenInFlight,
     /// The storage has accepted the token.
@@ -77,6 +81,7 @@ impl Remark {
                 tr!("{name} already voted for {other}", name = marked(id), other = marked(other))
             }
             Self::NotLeader(id) => tr!("{name} is not the leader", name = marked(id)),
+            Self::NoLeader(id) => tr!("{name} knows no leader", name = marked(id)),
             Self::RefusesVote(id) => tr!("{name} refuses its vote", name = marked(id)),
             Self::VotesTwice(id) => tr!("{name} forgot, and votes twice", name = marked(id)),
             Self::NewerLog(id) => tr!("{name} has a newer log", name = marked(id)),
@@ -88,7 +93,8 @@ impl Remark {
             Self::KnownRetry => plain(tr!("The request is a retry")),
             Self::ErasedRecord => plain(tr!("The crash erased its record")),
             Self::NewRequest => plain(tr!("The request is not on record")),
-            Self::NoToken(id) => tr!("{name} has shown no token", name = marked(id)),
+            Self::NoLease(id) => tr!("{name} holds no lease", name = marked(id)),
+            Self::NotLoaded(id) => tr!("{name} has not loaded the data", name = marked(id)),
             Self::TokenInFlight => plain(tr!("Not checked yet")),
             Self::TokenAccepted => plain(tr!("Checked: no token is newer")),
             Self::TokenRejected(token) => tr!("Rejected: token {token} is newer"),

@@ -98,8 +98,7 @@ impl<'a> NarratedRun<'a> {
         let Act::Answer(Op::Write(key, value)) = attempt.act else {
             return Vec::from_iter(self.collection(attempt));
         };
-        // A leader's attempt has the term of its entry.
-        if !self.script.starts_split || attempt.topic.0 == 0 {
+        if !self.script.starts_split || attempt.entry.is_none() {
             return Vec::new();
         }
         let (name, value) = (self.report.name(attempt.actor), assignment(key, value));

@@ -20,12 +20,14 @@
 //! Deviation: clients only read and write. Deletions occur because values can have a time to live,
 //! after which the replica that wrote a value deletes it.
 
+mod evidence;
 pub mod invariants;
 mod session;
 
 pub use session::{Level, Token};
 
 use crate::store::client::{self, Key, Op, OpId, Outcome, Server, ServerEvent, Value};
+use crate::store::evidence::Evidence;
 use crate::store::reason::{Obstacle, Reason, Source};
 use machine::{ClockReading, NodeId, NodeSet, Time};
 
@@ -45,6 +47,8 @@ pub struct LazyReplication {
     pub ttl: Option<Time>,
     /// The mechanism that is disabled, if any.
     pub disabled: Option<Mechanism>,
+    /// The mechanism whose [`Evidence`] the servers report, if any.
+    pub reported: Option<Mechanism>,
     /// The consistency level that the store offers instead of its three guarantees, if any.
     pub level: Option<Level>,
     /// True if a client switches to the next server after each operation.
@@ -166,6 +170,7 @@ impl LazyReplication {
             exchange: Time::ms(200),
             ttl: None,
             disabled: None,
+            reported: None,
             level: None,
             clients_move: false,
             joint_merge: false,
@@ -235,6 +240,10 @@ impl Server for LazyReplication {
         event: ServerEvent<Self>,
         out: &mut dyn client::ServerEffects<Self>,
     ) {
+        let reported = self.reported.map(|_| match &event {
+            ServerEvent::Peer(_, message) => (state.clone(), message.entries.clone()),
+            _ => (state.clone(), Vec::new()),
+        });
         let mut context = StepContext { server: self, me, state, out };
         match event {
             ServerEvent::Request(id, op, token) => {
@@ -247,6 +256,9 @@ impl Server for LazyReplication {
             ServerEvent::Chosen(_) => {}
         }
         context.serve_requests();
+        if let Some((before, offered)) = reported {
+            self.report_updates([&before, context.state], &offered, context.out);
+        }
     }
 
     fn obstacle(&self, state: &State, id: OpId) -> Option<Obstacle> {
@@ -307,9 +319,17 @@ impl StepContext<'_> {
         let Some(write) = self.state.writes.iter_mut().find(|write| write.op == op) else { return };
         let ClockReading { time, uncertainty } = self.out.clock();
         let wait_until = write.stamp.time + uncertainty;
+        let is_reported = self.server.reported == Some(Mechanism::CommitWait);
+        if is_reported {
+            let wait = Evidence::Waits(op, write.stamp.time, wait_until.saturating_sub(time));
+            self.out.explain(Reason::Evidence(wait));
+        }
         if time <= wait_until && self.server.has(Mechanism::CommitWait) {
             let wait = wait_until - time + Time::us(1);
             return self.out.set_timer(Timer::CommitWait(op), wait..=wait);
+        }
+        if is_reported {
+            self.out.explain(Reason::Evidence(Evidence::Answered(op, Outcome::Written)));
         }
         write.acknowledged = true;
         let key = write.key;

@@ -31,6 +31,8 @@ pub use service::Service;
 pub use storage::{Storage, VersionedValue};
 
 use crate::store::client::{self, Key, OpId, Outcome, Server, ServerEvent, Value};
+use crate::store::evidence::Evidence;
+use crate::store::reason::Reason;
 use machine::{NodeId, Ratio, Time};
 
 type LockEffects<'a> = dyn client::ServerEffects<Lock> + 'a;
@@ -44,6 +46,7 @@ const RECALL_COMMAND: u32 = 0;
 /// The configuration, the same at every server. The replicas come first among the servers, then the
 /// lock service, then the storage.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "the options are independent")]
 pub struct Lock {
     /// The number of replicas.
     pub replicas: u8,
@@ -65,6 +68,8 @@ pub struct Lock {
     /// True if a write stays in the buffer, and is sent again after each `write_delay`, until the
     /// storage answers it.
     pub resends: bool,
+    /// True if the servers report their [`Evidence`].
+    pub reports_evidence: bool,
 }
 
 /// A message between servers.
@@ -184,6 +189,13 @@ impl Lock {
             monotonic_clock: false,
             write_delay: Time::ZERO,
             resends: false,
+            reports_evidence: false,
+        }
+    }
+
+    fn report(&self, evidence: Evidence, out: &mut LockEffects) {
+        if self.reports_evidence {
+            out.explain(Reason::Evidence(evidence));
         }
     }
 

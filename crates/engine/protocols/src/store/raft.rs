@@ -43,7 +43,8 @@ pub use store::{StateMachine, Store};
 
 use crate::store::client::admission::AdmissionRecord;
 use crate::store::client::{self, Key, OpId, Server, ServerEvent, Value};
-use crate::store::reason::Obstacle;
+use crate::store::evidence::Evidence;
+use crate::store::reason::{Obstacle, Reason};
 use leader::{PendingRead, PendingWrite, Progress};
 use machine::{ElectionTimer, NodeId, NodeSet, Time};
 use std::hash::{Hash, Hasher};
@@ -82,6 +83,8 @@ pub struct Raft<S: StateMachine = Store> {
     pub flush: Option<Time>,
     /// A mechanism to disable, in order to show why it is needed.
     pub disabled: Option<Mechanism>,
+    /// True if the servers report their [`Evidence`].
+    pub reports_evidence: bool,
     /// A marker for the state machine type. Every server starts from its default value.
     pub replicates: PhantomData<S>,
 }
@@ -102,6 +105,7 @@ impl<S: StateMachine> Raft<S> {
             batch: 64,
             flush: None,
             disabled: None,
+            reports_evidence: false,
             replicates: PhantomData,
         }
     }
@@ -164,6 +168,12 @@ impl<S: StateMachine> Raft<S> {
 
     fn is_disabled(&self, mechanism: Mechanism) -> bool {
         self.disabled == Some(mechanism)
+    }
+
+    fn report(&self, evidence: Evidence, out: &mut RaftEffects<S>) {
+        if self.reports_evidence {
+            out.explain(Reason::Evidence(evidence));
+        }
     }
 
     /// Returns the servers to which a leader replicates its log: the other members, including one
@@ -281,18 +291,19 @@ impl Disk {
     }
 }
 
-impl Raft {
+impl<S: StateMachine> Raft<S> {
     /// Returns true if a server has an uncommitted entry at `index` that its client's session will
     /// keep from being executed.
     #[must_use]
-    pub fn is_open_duplicate(&self, state: &State<Store>, index: Index) -> bool {
+    pub fn is_open_duplicate(&self, state: &State<S>, index: Index) -> bool {
         if index <= state.commit || self.is_disabled(Mechanism::Session) {
             return false;
         }
-        let id_at = |index| Some(state.log().entry(index)?.command?.id);
-        let mut earlier = (state.commit + 1..index).filter_map(id_at);
-        id_at(index).is_some_and(|id| {
-            state.store.executed(id)
+        let write_at = |index| state.log().entry(index)?.command;
+        let mut earlier = (state.commit + 1..index).filter_map(write_at).map(|it| it.id());
+        write_at(index).is_some_and(|write| {
+            let id = write.id();
+            !state.store.is_new_write(&write)
                 || earlier.any(|it| it.client == id.client && it.number >= id.number)
         })
     }
@@ -424,6 +435,7 @@ impl<S: StateMachine> Server for Raft<S> {
         if disk.term > 0 {
             out.note(Note::Restarted { term: disk.term });
         }
+        self.report(Evidence::Restored(disk.log.last_index()), out);
         let mut state = State {
             me,
             role: Role::Follower,
@@ -542,8 +554,11 @@ impl<S: StateMachine> Raft<S> {
         match msg {
             Message::RequestVote(ballot) => self.handle_request_vote(state, from, ballot, out),
             Message::Vote { term, granted } => {
-                if granted && state.role == Role::Candidate && term == state.disk.term {
+                let is_awaited = state.role == Role::Candidate && term == state.disk.term;
+                if is_awaited && granted {
                     self.record_vote(state, from, out);
+                } else if is_awaited {
+                    self.report(Evidence::Denied(from), out);
                 }
             }
             Message::RequestPreVote(ballot) => {

@@ -3,6 +3,7 @@
 //! All stores share these types. A reason changes no state, and no trace prints it.
 
 use super::client::{OpId, Value};
+use super::evidence::Evidence;
 use machine::{NodeId, NodeSet};
 
 /// The reason for a server's decision.
@@ -33,6 +34,8 @@ pub enum Reason {
     /// The leader stepped down, because only these servers had replied since its last check. The
     /// set includes the leader.
     NoQuorum(NodeSet),
+    /// The evidence for one of the server's actions has changed.
+    Evidence(Evidence),
 }
 
 /// A counter or a clock reading, and the writer that breaks a tie.

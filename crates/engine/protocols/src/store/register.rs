@@ -34,6 +34,7 @@ use machine::{NodeId, NodeSet, Time};
 
 /// The configuration, the same at every server.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "the options are independent")]
 pub struct Abd {
     /// The number of servers.
     pub servers: u8,
@@ -61,6 +62,8 @@ pub struct Abd {
     pub thrifty: bool,
     /// A write that goes to all servers even if the register is thrifty.
     pub write_to_all: Option<OpId>,
+    /// True if the servers report their [`Evidence`](super::evidence::Evidence).
+    pub reports_evidence: bool,
 }
 
 /// The policy for when a read writes its value back before it responds.
@@ -94,6 +97,7 @@ impl Abd {
             adaptive_forgery: false,
             thrifty: false,
             write_to_all: None,
+            reports_evidence: false,
         }
     }
 

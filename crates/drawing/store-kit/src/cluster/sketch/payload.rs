@@ -72,9 +72,13 @@ pub enum Kind {
 /// The phases of PBFT.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Phase {
+    /// The leader's proposal.
     Propose,
+    /// The acceptance of a proposal.
     Prepare,
-    Commit,
+    /// A vote for a decision in this view.
+    Commit(u32),
+    /// The report of a decision.
     Decided,
 }
 
@@ -264,7 +268,7 @@ impl Kind {
             Kind::Confirmation => tr!("leader?").into(),
             Kind::Agreement(Phase::Propose, value) => tr!("propose {value}"),
             Kind::Agreement(Phase::Prepare, value) => tr!("prepare {value}"),
-            Kind::Agreement(Phase::Commit, value) => tr!("commit {value}"),
+            Kind::Agreement(Phase::Commit(_), value) => tr!("commit {value}"),
             Kind::Agreement(Phase::Decided, value) => tr!("decided {value}"),
             Kind::Rejection(key) | Kind::Control(key) | Kind::Comparison(key) => {
                 translate(key).into()

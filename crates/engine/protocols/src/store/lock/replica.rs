@@ -9,6 +9,7 @@ use super::{
     Disk, Epoch, HolderAction, Lock, LockEffects, Note, PeerMessage, Timer, VersionedValue,
 };
 use crate::store::client::{Key, Op, OpId, Outcome, ServerEvent, Value};
+use crate::store::evidence::Evidence;
 use crate::store::reason::{Obstacle, Reason, Source};
 use machine::{NodeId, Time};
 use std::collections::BTreeMap;
@@ -265,6 +266,7 @@ impl Lock {
             out.explain(Reason::Failed(id, obstacle));
             return reply(reply_to, id, Outcome::Refused, out);
         };
+        self.report(Evidence::Token(id, lease.epoch), out);
         let write = match op {
             Op::Read(key) if !self.fencing => {
                 out.note(Note::Acted {
@@ -273,6 +275,7 @@ impl Lock {
                     is_local: true,
                 });
                 let outcome = read(replica, id, key, out);
+                self.report(Evidence::Answered(id, outcome), out);
                 return reply(reply_to, id, outcome, out);
             }
             // With fencing, a read sends an `Act` without a write, so the storage checks its token.
@@ -302,6 +305,7 @@ impl Lock {
             }
             Op::Read(key) => read(replica, id, key, out),
         };
+        self.report(Evidence::Answered(id, outcome), out);
         reply(reply_to, id, outcome, out);
     }
 }

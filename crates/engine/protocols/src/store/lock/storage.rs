@@ -3,6 +3,7 @@
 
 use super::{Epoch, HolderAction, Lock, LockEffects, Note, PeerMessage};
 use crate::store::client::{Key, OpId, Value};
+use crate::store::evidence::Evidence;
 use crate::store::reason::{Obstacle, Reason};
 use machine::NodeId;
 use std::collections::BTreeMap;
@@ -84,7 +85,11 @@ impl Lock {
         };
         let is_duplicate = matches!(act, HolderAction::Write(id) if storage.has_executed(id));
         // The client does not know of a resent write, and would take a rejection as final.
-        if self.fencing && epoch < storage.highest && !(self.resends && is_duplicate) {
+        let is_fenced = self.fencing && epoch < storage.highest && !(self.resends && is_duplicate);
+        if let HolderAction::Read(id) | HolderAction::Write(id) = act {
+            self.report(Evidence::Checked(id, from, epoch, !is_fenced), out);
+        }
+        if is_fenced {
             if let HolderAction::Read(id) | HolderAction::Write(id) = act {
                 out.explain(Reason::Failed(id, Obstacle::Fenced(epoch)));
                 out.note(Note::Fenced(epoch, id));
@@ -92,7 +97,10 @@ impl Lock {
             }
             return;
         }
-        storage.highest = epoch.max(storage.highest);
+        if epoch > storage.highest {
+            storage.highest = epoch;
+            self.report(Evidence::Raised(epoch), out);
+        }
         if !is_duplicate {
             out.note(Note::Acted { epoch, act, is_local: false });
         }

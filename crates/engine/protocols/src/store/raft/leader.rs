@@ -10,6 +10,7 @@ use super::{
     StateMachine, Timer,
 };
 use crate::store::client::{Key, OpId, Outcome, Value};
+use crate::store::evidence::Evidence;
 use crate::store::reason::{Obstacle, Reason, Source};
 use machine::{NodeId, NodeSet};
 
@@ -65,6 +66,7 @@ impl<S: StateMachine> Raft<S> {
         state.round_acks = NodeSet::first(usize::from(self.servers));
         state.term_start = last + 1;
         out.note(Note::BecameLeader { term: state.disk.term });
+        self.report(Evidence::Elected(last, state.disk.log.last_term()), out);
         self.set_election_timer(out);
         out.set_timer(Timer::Heartbeat, self.heartbeat..=self.heartbeat);
         // A new leader learns the commit index by committing a no-op of its own term (3.6.2, 6.4).
@@ -94,6 +96,11 @@ impl<S: StateMachine> Raft<S> {
         state.disk.log.push(entry);
         state.bump_version();
         state.progress[state.me.index()].matched = index;
+        if self.reports_evidence
+            && let Some(id) = state.operation_at(index)
+        {
+            self.report(Evidence::Appended(id, index, self.is_open_duplicate(state, index)), out);
+        }
         self.add_to_batch(state, may_wait, out);
         self.advance_commit(state, index, out);
     }
@@ -261,6 +268,7 @@ impl<S: StateMachine> Raft<S> {
         matched: Index,
         out: &mut RaftEffects<S>,
     ) -> bool {
+        self.report_support(state, out);
         let quorum_index = self.quorum_match_index(state, matched);
         let is_current_term = state.disk.log.term_at(quorum_index) == Some(state.disk.term);
         // An entry of an earlier term can still be overwritten, even if a quorum stores it.
@@ -273,10 +281,12 @@ impl<S: StateMachine> Raft<S> {
             "committed entries are in the log"
         );
         out.note(Note::Committed { index: quorum_index });
+        self.report(Evidence::Committed(quorum_index), out);
         let written = state.pending_writes.partition_point(|write| write.index <= quorum_index);
         for &PendingWrite { index, reply_to } in &state.pending_writes[..written] {
             if let Some(id) = state.operation_at(index) {
                 out.explain(Reason::Committed(id, self.voters(state).minus(state.lacking(index))));
+                self.report(Evidence::Answered(id, Outcome::Written), out);
                 reply(out, reply_to, id, Outcome::Written);
             }
         }
@@ -317,11 +327,13 @@ impl<S: StateMachine> Raft<S> {
     ) {
         debug_assert_eq!(state.role, Role::Leader, "only a leader reads");
         if self.is_disabled(Mechanism::ReadIndex) {
-            return answer_read(out, reply_to, id, state.store.get(key));
+            self.report(Evidence::Support(id, NodeSet::from_iter([state.me])), out);
+            return self.answer_read(out, reply_to, id, state.store.get(key));
         }
         // A new leader's commit index may be behind until the first entry of its term commits.
         let index = state.commit.max(state.term_start);
         state.reads.push(PendingRead { round: state.round + 1, index, key, id, reply_to });
+        self.report_support(state, out);
         if self.is_round_confirmed(state) {
             self.begin_round(state, out);
         }
@@ -346,6 +358,7 @@ impl<S: StateMachine> Raft<S> {
 
     /// Answers the reads whose round is confirmed and whose index is applied.
     pub(super) fn serve_reads(&self, state: &mut State<S>, out: &mut RaftEffects<S>) {
+        self.report_support(state, out);
         if !self.is_round_confirmed(state) {
             return;
         }
@@ -353,12 +366,44 @@ impl<S: StateMachine> Raft<S> {
         reads.retain(|read| {
             let ready = read.round <= *round && read.index <= *commit;
             if ready {
-                answer_read(out, read.reply_to, read.id, store.get(read.key));
+                self.answer_read(out, read.reply_to, read.id, store.get(read.key));
             }
             !ready
         });
         if reads.iter().any(|read| read.round > *round) {
             self.begin_round(state, out);
+        }
+    }
+
+    fn answer_read(&self, out: &mut RaftEffects<S>, reply_to: NodeId, id: OpId, value: Value) {
+        out.explain(Reason::Read(id, value, Source::Local));
+        self.report(Evidence::Answered(id, Outcome::Read(value, 1)), out);
+        reply(out, reply_to, id, Outcome::Read(value, 1));
+    }
+
+    /// Reports the voters that support each waiting request, and the leader's first commit.
+    fn report_support(&self, state: &State<S>, out: &mut RaftEffects<S>) {
+        if !self.reports_evidence {
+            return;
+        }
+        let voters = self.voters(state);
+        let holders = |index| voters.minus(state.lacking(index));
+        if state.commit < state.term_start {
+            let (own, majority) = (holders(state.term_start), voters.len() as u8 / 2 + 1);
+            self.report(Evidence::OwnCopies(state.disk.term, own, majority), out);
+            if state.term_start > 1 {
+                self.report(Evidence::OldCopies(holders(state.term_start - 1).minus(own)), out);
+            }
+        }
+        for write in &state.pending_writes {
+            if let Some(id) = state.operation_at(write.index) {
+                self.report(Evidence::Support(id, holders(write.index)), out);
+            }
+        }
+        for read in &state.reads {
+            let has_begun = read.round <= state.round;
+            let acks = if has_begun { state.round_acks } else { NodeSet::from_iter([state.me]) };
+            self.report(Evidence::Support(read.id, acks.intersection(voters)), out);
         }
     }
 
@@ -415,16 +460,6 @@ impl<S: StateMachine> State<S> {
             }
         }
     }
-}
-
-fn answer_read<S: StateMachine>(
-    out: &mut RaftEffects<S>,
-    reply_to: NodeId,
-    id: OpId,
-    value: Value,
-) {
-    out.explain(Reason::Read(id, value, Source::Local));
-    reply(out, reply_to, id, Outcome::Read(value, 1));
 }
 
 /// Sends an outcome to the client, or to the home replica that forwarded its request.

@@ -82,6 +82,12 @@ impl Store {
         self.registers.get(usize::from(key)).copied().unwrap_or(0)
     }
 
+    /// Returns true if each register has the same value in both stores.
+    #[must_use]
+    pub fn has_values_of(&self, other: &Self) -> bool {
+        self.registers == other.registers
+    }
+
     /// Returns true if this command, or a later command of the same client, was executed.
     #[must_use]
     pub fn executed(&self, id: OpId) -> bool {

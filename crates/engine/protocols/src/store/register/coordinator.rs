@@ -14,6 +14,7 @@ use super::{
 };
 use crate::quorum::QuorumSystem;
 use crate::store::client::{Key, Op, OpId, Outcome};
+use crate::store::evidence::Evidence;
 use crate::store::reason::{Obstacle, Reason, Source};
 use machine::{NodeId, NodeSet};
 
@@ -70,6 +71,7 @@ impl StepContext<'_> {
             Err(new) => answers.insert(new, (from, copy)),
         }
         debug_assert!(answers.len() <= usize::from(self.server.servers), "one reply per server");
+        self.report(Evidence::Reply(op, from, copy));
         self.advance(index);
     }
 
@@ -86,6 +88,8 @@ impl StepContext<'_> {
                 self.out.explain(Reason::Counted(op, from, copy.value));
             }
             stored.insert(from);
+            let support = Evidence::Support(op, *stored);
+            self.report(support);
             self.advance(index);
         }
     }
@@ -204,7 +208,14 @@ impl StepContext<'_> {
             debug_assert!(session.outcome.is_none(), "{op} ends once");
             (session.copy, session.outcome) = (Some(copy), Some(outcome));
         }
+        self.report(Evidence::Answered(op, outcome));
         self.out.respond(op, outcome, ());
+    }
+
+    fn report(&mut self, evidence: Evidence) {
+        if self.server.reports_evidence {
+            self.out.explain(Reason::Evidence(evidence));
+        }
     }
 
     /// Returns a version above `counter` and above all earlier writes through this server. The

@@ -21,7 +21,7 @@ impl Payloads for ConsensusServer<ByzantineSystem<Pbft>> {
             Message::PrePrepare(value) => (Kind::Agreement(Phase::Propose, value), 0),
             Message::NewView(view, value, _) => (Kind::Agreement(Phase::Propose, value), view),
             Message::Prepare(view, value) => (Kind::Agreement(Phase::Prepare, value), view),
-            Message::Commit(view, value) => (Kind::Agreement(Phase::Commit, value), view),
+            Message::Commit(view, value) => (Kind::Agreement(Phase::Commit(view), value), view),
             Message::ViewChange(view, _) => (Kind::Control(tr!(const "view change")), view),
             Message::Decided(value) => return Kind::Agreement(Phase::Decided, value).routine(),
         };
