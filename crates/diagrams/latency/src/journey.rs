@@ -30,10 +30,8 @@ pub struct Hop {
     pub sent: Time,
     /// The time of arrival, or of the loss halfway.
     pub ended: Time,
-    /// True if the message was lost because its receiver was down.
-    pub found_down: bool,
-    /// True if the message is lost.
-    pub is_lost: bool,
+    /// The reason for which the message is lost, unless it arrives.
+    pub loss: Option<sim::LossReason>,
     /// The written value with which the message answers a read.
     pub value: Option<Value>,
     /// True if the message requests, serves or answers the read.
@@ -103,7 +101,7 @@ impl Journey {
     pub fn round_trips(&self, now: Time) -> Vec<([NodeId; 2], u64, Time)> {
         let mut unanswered: Vec<&Hop> = Vec::new();
         let mut links: Vec<([NodeId; 2], u64, Time)> = Vec::new();
-        for hop in self.hops.iter().filter(|hop| hop.ended <= now && !hop.is_lost) {
+        for hop in self.hops.iter().filter(|hop| hop.ended <= now && hop.loss.is_none()) {
             let is_reverse = |earlier: &&Hop| (earlier.from, earlier.to) == (hop.to, hop.from);
             let Some(index) = unanswered.iter().rposition(is_reverse) else {
                 unanswered.push(hop);
@@ -206,10 +204,9 @@ impl Hop {
     fn of(message: &LoggedMessage<Content>, read: OpId) -> Self {
         let LoggedMessage { id, from, to, sent, due: ended, loss, .. } = *message;
         let (value, kind, label) = message.purpose.clone();
-        let found_down = loss == Some(sim::LossReason::Down);
-        let is_lost = message.is_doomed || loss.is_some();
+        let loss = loss.or(message.expected_loss);
         let carries_read = message.operation == Some(read);
-        Self { id, from, to, sent, ended, found_down, is_lost, value, carries_read, kind, label }
+        Self { id, from, to, sent, ended, loss, value, carries_read, kind, label }
     }
 }
 
@@ -242,7 +239,7 @@ impl Tracer {
                 let value = if let Outcome::Read(value, _) = outcome { Some(value) } else { None };
                 let hops = self.hops(id);
                 let mut lost = self.carriers(id);
-                lost.retain(|it| it.is_lost && hops.first().is_some_and(|hop| it.sent < hop.sent));
+                lost.retain(|it| it.loss.is_some() && hops.first().is_some_and(|hop| it.sent < hop.sent));
                 self.trace.reads.push(Journey {
                     id,
                     key,
@@ -297,7 +294,7 @@ impl Tracer {
         let (first, response) = (hops.first()?, self.messages.get(self.response?)?);
         let index = attempts.iter().rposition(|it| match first.from == read.client {
             true => it.sent == first.sent,
-            false => !it.is_lost && it.ended <= response.sent,
+            false => it.loss.is_none() && it.ended <= response.sent,
         })?;
         (index > 0).then(|| (attempts[index].sent - attempts[0].sent, index))
     }

@@ -206,7 +206,7 @@ fn narrate_race(race: &Race, params: &Params, report: &ClusterReport<'_>) -> Vec
                 failed.into_iter().flatten().filter_map(LoggedMessage::key_message).collect();
             lost.dedup();
             let fact = fact(kind, report, (slower.level, &slower.read), std::slice::from_ref(hop));
-            let at = if hop.is_lost { hop.ended } else { hop.sent.max(first_end) };
+            let at = if hop.loss.is_some() { hop.ended } else { hop.sent.max(first_end) };
             let cue = Cue::new(CueKind::ReadMessage, at, text).stating(fact).until(last_end);
             let cue = cue.about([hop.from, hop.to].map(|it| report.actor(it)));
             waits.extend((at < last_end).then_some(cue.showing(lost)));
@@ -277,14 +277,14 @@ fn describe_hop(
             || index == 0 && hop.from == read.id.client);
     let is_forwarded = hop.carries_read && hop.kind == Some(MessageKind::Read);
     Some(match (racer.level, hop.kind) {
-        _ if racer.is_control && hop.is_lost => (
+        _ if racer.is_control && hop.loss.is_some() => (
             FactKind::MessageLost,
             tr!("A {name} would lose a message to {to}.", name = racer.name()),
         ),
         _ if racer.is_control => {
             (FactKind::WaitedFor, tr!("A {name} would still be waiting.", name = racer.name()))
         }
-        _ if hop.is_lost => {
+        _ if hop.loss.is_some() => {
             (FactKind::MessageLost, tr!("The message from {from} to {to} is lost."))
         }
         _ if is_in_flight && is_forwarded && racer.level.has_leader() && read.value.is_some() => {

@@ -63,7 +63,7 @@ fn with_timeouts(
         let sites = params.texts.sites();
         let (from, to) = (sites.region_name_of(hop.from), sites.region_name_of(hop.to));
         let sentence = match sites.is_between_regions((hop.from, hop.to)) {
-            _ if hop.found_down => {
+            _ if hop.loss == Some(sim::LossReason::Down) => {
                 tr!("A message had been lost, because its receiver in {to} had crashed.")
             }
             true => tr!("A message from {from} to {to} had been lost."),

@@ -62,7 +62,7 @@ impl ReportInput<'_> {
             CueKind::FaultBegins | CueKind::LinksChange => {
                 let faulty = [(by, of), (of, by)].into_iter().find(|pair| is_faulty(*pair));
                 let loss = faulty.and_then(|pair| {
-                    self.drawn_messages(pair, (at, end)).find(|it| it.is_lost && it.sent >= at)
+                    self.drawn_messages(pair, (at, end)).find(|it| it.loss.is_some() && it.sent >= at)
                 });
                 self.key_messages(faulty.unwrap_or((by, of)), (loss.map_or(at, |it| it.sent), end))
             }
@@ -73,6 +73,6 @@ impl ReportInput<'_> {
     /// Returns the message whose arrival ends a suspicion.
     pub fn reassuring_message(&self, change: &SuspicionChange) -> Option<KeyMessage> {
         let mut ended = self.drawn_messages(change.pair(), (change.at, change.at));
-        ended.find(|it| !it.is_lost && !change.note.suspects).map(KeyMessage::from)
+        ended.find(|it| it.loss.is_none() && !change.note.suspects).map(KeyMessage::from)
     }
 }

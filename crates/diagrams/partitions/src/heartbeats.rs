@@ -60,9 +60,7 @@ enum Stage {
     /// A heartbeat of Raft's leader has arrived. The failure detectors do not see it.
     ArrivedFromLeader,
     /// One of SWIM's messages has arrived or was lost.
-    ProbeEnded {
-        is_lost: bool,
-    },
+    ProbeEnded,
 }
 
 #[derive(Clone, Copy)]
@@ -73,6 +71,8 @@ struct Entry {
     /// The receiver and the sender.
     pair: (NodeId, NodeId),
     stage: Stage,
+    /// The reason for which the network lost the message.
+    loss: Option<LossReason>,
 }
 
 /// A detector's message that has arrived or was lost.
@@ -84,8 +84,8 @@ pub struct Transit {
     pub sent: Time,
     /// The time of the arrival or the loss.
     pub ended: Time,
-    /// True if the network lost the message.
-    pub is_lost: bool,
+    /// The reason for which the network lost the message.
+    pub loss: Option<LossReason>,
 }
 
 impl From<Transit> for KeyMessage {
@@ -118,12 +118,12 @@ pub struct HeartbeatLog(Vec<Entry>);
 impl HeartbeatLog {
     /// Logs that a message was sent, if it is a heartbeat.
     pub fn add_sent(&mut self, at: Time, flight: &InFlightMessage<Msg>) {
-        self.add(at, flight, Stage::Sent { will_be_lost: flight.loss.is_some() });
+        self.add(at, flight, Stage::Sent { will_be_lost: flight.loss.is_some() }, None);
     }
 
     /// Logs that a message has arrived, if it is a heartbeat or a probe.
     pub fn add_arrived(&mut self, at: Time, flight: &InFlightMessage<Msg>) {
-        self.add(at, flight, Stage::Arrived);
+        self.add(at, flight, Stage::Arrived, None);
     }
 
     /// Logs that a message was lost, if it is a heartbeat or a probe.
@@ -134,14 +134,15 @@ impl HeartbeatLog {
         reason: LossReason,
         network: &Network,
     ) {
-        self.add(at, flight, Stage::Lost(Loss::of(reason, flight, network)));
+        let loss = Loss::of(reason, flight, network);
+        self.add(at, flight, Stage::Lost(loss), loss.and(Some(reason)));
     }
 
-    fn add(&mut self, at: Time, flight: &InFlightMessage<Msg>, stage: Stage) {
+    fn add(&mut self, at: Time, flight: &InFlightMessage<Msg>, stage: Stage, loss: Option<LossReason>) {
         let stage = match (&flight.msg, stage) {
             (Msg::Detector(monitor::Msg::Alive(_)), _) => stage,
             (Msg::Detector(monitor::Msg::Swim(_)), Stage::Arrived | Stage::Lost(_)) => {
-                Stage::ProbeEnded { is_lost: matches!(stage, Stage::Lost(Some(_))) }
+                Stage::ProbeEnded
             }
             (
                 Msg::Raft(WireMessage::Peer(
@@ -157,6 +158,7 @@ impl HeartbeatLog {
             sent: flight.sent,
             pair: (flight.to, flight.from),
             stage,
+            loss,
         });
     }
 
@@ -207,13 +209,11 @@ impl HeartbeatLog {
         (from, to): (Time, Time),
     ) -> impl DoubleEndedIterator<Item = Transit> + Clone {
         self.between(from, to).iter().filter(move |it| it.pair == pair).filter_map(move |it| {
-            let is_lost = match (it.stage, method == Method::Swim) {
-                (Stage::ProbeEnded { is_lost }, true) => is_lost,
-                (Stage::Arrived, false) => false,
-                (Stage::Lost(loss), false) => loss.is_some(),
-                _ => return None,
-            };
-            Some(Transit { id: it.id, sent: it.sent, ended: it.at, is_lost })
+            let is_used = matches!(
+                (it.stage, method == Method::Swim),
+                (Stage::ProbeEnded, true) | (Stage::Arrived | Stage::Lost(_), false)
+            );
+            is_used.then_some(Transit { id: it.id, sent: it.sent, ended: it.at, loss: it.loss })
         })
     }
 

@@ -8,7 +8,9 @@
 //! | A partition that a straight line can show | A red zigzag. The links across it are faint, or absent. |
 //! | Any other failed link | Red dashes with a cross |
 //! | A link that works in one direction | A purple arrow, beside red dashes that end at a cross |
-//! | A lost message | It stops at a cross, at the zigzag or else just beyond the middle of its link. |
+//! | A message that the network loses | It stops at a cross just beyond the middle of its link. |
+//! | A message that a partition blocks | It stops at a cross before the zigzag. |
+//! | A message whose receiver is down | It stops at a cross before that receiver. |
 //! | A crashed node | A dashed circle with a cross |
 //! | A leader | A ring around the node |
 
@@ -20,7 +22,7 @@ mod route;
 
 pub use actors::{Actor, Body, ClientBody, LEADER_GAP, NodeBody};
 pub use links::one_way_link;
-pub use messages::{Role, Transit};
+pub use messages::{Role, Transit, loss_label};
 pub use route::Route;
 
 use self::partitions::Boundary;
@@ -100,12 +102,12 @@ impl Network<'_> {
         partitions::find(self).iter().map(Boundary::rect).collect()
     }
 
-    /// Returns the point at which a message between two actors is lost on a straight link.
+    /// Returns the point at which the network loses or blocks a message on a straight link.
     #[must_use]
     pub fn loss_point(&self, ends: (NodeId, NodeId)) -> Option<Point> {
         let painter = Painter { network: self, routes: None, boundaries: partitions::find(self) };
         let route = painter.route(ends, None)?;
-        Some(route.point(painter.loss_share(ends, route, false)))
+        Some(route.point(painter.link_loss_share(ends, route)))
     }
 
     fn actor(&self, id: NodeId) -> Option<&Actor> {

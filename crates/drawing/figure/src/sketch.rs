@@ -184,10 +184,28 @@ pub enum Ending {
     Delivered,
     /// The message arrives without effect, and stays in the picture beside its receiver.
     Ignored,
-    /// The network loses the message.
-    Lost,
+    /// The network loses, blocks or drops the message.
+    Lost(sim::LossReason),
     /// The message reaches a crashed node.
     Undeliverable,
+}
+
+impl Ending {
+    /// Returns true if the message ends in the network, before it reaches its receiver.
+    #[must_use]
+    pub fn is_lost(self) -> bool {
+        matches!(self, Self::Lost(_))
+    }
+
+    /// Returns the reason for which the message is not received.
+    #[must_use]
+    pub fn loss(self) -> Option<sim::LossReason> {
+        match self {
+            Self::Delivered | Self::Ignored => None,
+            Self::Lost(reason) => Some(reason),
+            Self::Undeliverable => Some(sim::LossReason::Down),
+        }
+    }
 }
 
 /// A visible message.

@@ -2,7 +2,6 @@
 
 use crate::sliders::{live, moved, opened};
 use crate::{link, replay};
-use figure::sketch::Ending;
 use figure::{FactKind, Figure, Frame};
 use machine::Time;
 use scene::Scene;
@@ -67,7 +66,7 @@ fn the_picture_shows_the_request_for_whose_answer_the_story_waits() {
     let mut figure = shown(FENCING);
     moved(&mut figure, "loss", "50%");
     let (_, sketch) = &figure.sheet().expect("a sketch").runs[0];
-    assert!(sketch.messages.iter().any(|it| it.value.text == "new" && it.ending == Ending::Lost));
+    assert!(sketch.messages.iter().any(|it| it.value.text == "new" && it.ending.is_lost()));
 }
 
 #[test]

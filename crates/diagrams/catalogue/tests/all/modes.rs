@@ -222,7 +222,7 @@ fn replicas_keep_their_places_and_heartbeats_stop_at_the_partition_while_it_last
     let places = |scene| ["n:A", "n:B", "n:C", "n:D", "n:E"].map(|id| area(scene, id));
     assert_eq!([places(&before), places(&after)], [places(&during); 2]);
     let crosses = |scene: &Scene| -> Vec<Point> {
-        let lost = scene.hits.iter().filter(|hit| hit.label == "message lost");
+        let lost = scene.hits.iter().filter(|hit| hit.label == "message blocked: its link was cut");
         lost.map(|hit| hit.rect.center()).collect()
     };
     assert!(crosses(&before).is_empty() && crosses(&after).is_empty());

@@ -186,7 +186,7 @@ impl Network<'_> {
             let is_key = scene.beat.key_messages.contains(&CostTarget::Message(it.id).into());
             let role = if is_key { Role::Followed } else { Role::Routine };
             let (id, ends) = (it.id, (it.from, it.to));
-            Transit { id, ends, sent: it.sent, ended: it.due, is_lost: false, role, symbol: "" }
+            Transit { id, ends, sent: it.sent, ended: it.due, loss: None, role, symbol: "" }
         };
         sent.filter(|it| self.now < it.due && run.shows(it)).map(transit).collect()
     }
@@ -195,13 +195,9 @@ impl Network<'_> {
     fn trial_losses(&self) -> Vec<Transit> {
         let run = self.measured_run.run;
         let transit = |it: &Flight| Transit {
-            id: it.id,
-            ends: (it.from, it.to),
             sent: Time::ZERO,
             ended: run.trial_loss_time(),
-            is_lost: true,
-            role: Role::Followed,
-            symbol: "",
+            ..it.followed("")
         };
         run.trial.iter().flat_map(|trial| &trial.losses).map(transit).collect()
     }

@@ -96,7 +96,7 @@ fn hide_idle_decisions(sketch: &mut Sketch) {
         let receiver = sketch.actors[it.to].look(it.sent);
         let is_known = receiver.is_some_and(|look| look.value.fill == Fill::Solid);
         let is_cut_off =
-            it.ending == Ending::Lost && sketch.cuts_at(it.sent).contains(&(it.from, it.to));
+            it.ending.is_lost() && sketch.cuts_at(it.sent).contains(&(it.from, it.to));
         let is_idle = is_known || is_cut_off || it.ending == Ending::Undeliverable;
         it.value.fill != Fill::Solid || !is_idle
     });

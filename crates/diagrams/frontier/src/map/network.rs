@@ -91,7 +91,7 @@ impl DesignMap<'_> {
                 ends: (it.from, it.to),
                 sent: it.sent,
                 ended: it.ended.unwrap_or(Time::MAX),
-                is_lost: it.loss.is_some(),
+                loss: it.loss,
                 role: Role::Followed,
                 symbol: "",
             })

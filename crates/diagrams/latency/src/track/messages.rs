@@ -22,15 +22,13 @@ const LANE_OFFSET: f32 = 3.5;
 struct Shown {
     transit: Transit,
     token: Value,
-    /// True if it is lost because its receiver is down.
-    found_down: bool,
 }
 
 impl Track<'_> {
     /// Draws the path of a read between regions so far. Each direction has a lane of its own.
     pub(super) fn draw_trail(&self, racer: &RacingRead, pins: &Pins<'_>, scene: &mut Scene) {
         for (_, hop) in racer.messages() {
-            if hop.sent < self.now() && !hop.is_lost && self.leaves_region([hop.from, hop.to]) {
+            if hop.sent < self.now() && hop.loss.is_none() && self.leaves_region([hop.from, hop.to]) {
                 let path = pins.path((hop.from, hop.to));
                 let [from, to] = [path.0, path.1].map(|it| aside(it, path, LANE_OFFSET));
                 let reached = from.lerp(to, progress(hop.sent, hop.ended, self.now()));
@@ -57,7 +55,7 @@ impl Track<'_> {
         }
         // After a restart, the link works again, and the replica's own mark explains the loss.
         let is_over = |it: &Shown| {
-            it.found_down
+            it.transit.loss == Some(LossReason::Down)
                 && it.transit.ended <= self.now()
                 && self.run.playhead().state(it.transit.ends.1).is_some()
         };
@@ -98,10 +96,10 @@ impl Track<'_> {
         let hops =
             self.racers().flat_map(|racer| racer.messages().map(move |(_, hop)| (racer, hop)));
         let shown = |(racer, hop): (&RacingRead, &Hop)| {
-            let Hop { id, from, to, sent, ended, is_lost, found_down, .. } = *hop;
+            let Hop { id, from, to, sent, ended, loss, .. } = *hop;
             let (ends, role, symbol) = ((from, to), Role::Followed, "waited");
-            let transit = Transit { id, ends, sent, ended, is_lost, role, symbol };
-            Shown { transit, token: self.token(racer, hop), found_down }
+            let transit = Transit { id, ends, sent, ended, loss, role, symbol };
+            Shown { transit, token: self.token(racer, hop) }
         };
         hops.filter(|(_, hop)| hop.sent <= self.now()).map(shown).collect()
     }
@@ -126,7 +124,7 @@ impl Track<'_> {
                 true => Value::new(tr!("still leader?"), Fill::Hollow),
                 false => self.monitor.message_token(self.run, transit.id),
             };
-            Shown { transit, token, found_down: false }
+            Shown { transit, token }
         };
         transits.into_iter().map(shown).collect()
     }
@@ -150,7 +148,6 @@ impl Track<'_> {
         let shown = |it: &LoggedMessage| Shown {
             transit: it.followed("lost"),
             token: report.token(it),
-            found_down: it.loss == Some(LossReason::Down),
         };
         lost.map(shown).collect()
     }

@@ -86,10 +86,10 @@ fn store_event(preview: &Preview, messages: &[&Message]) -> Option<String> {
     let message = messages.iter().find(|it| [it.from, it.to].contains(&ISOLATED))?;
     let node = &actors[ISOLATED].name;
     Some(match (message.ending, message.from) {
-        (Ending::Lost, ISOLATED) => {
+        (Ending::Lost(_), ISOLATED) => {
             tr!("{node} tries to become leader, but cannot reach a majority.")
         }
-        (Ending::Lost, _) => tr!("The write cannot reach {node}."),
+        (Ending::Lost(_), _) => tr!("The write cannot reach {node}."),
         (_, from) if actors[from].home.is_some() => tr!("A client reads from {node}."),
         _ => tr!("The write reaches {node}."),
     })

@@ -15,7 +15,7 @@ use crate::route::applies;
 use diagram_kit::sketch::EVENTS_MAX;
 use figure::Outcome as _;
 use figure::run::Run as _;
-use figure::sketch::{Detail, Ending, Fill, Sheet, Sketch, Status};
+use figure::sketch::{Detail, Fill, Sheet, Sketch, Status};
 use i18n::tr;
 use layers_shared::params::{Scheduler, Subject};
 use layers_workbench::{Workbench, WorkbenchOutcome, build_run, node_count};
@@ -62,7 +62,7 @@ impl Preview {
         let mut lossy_links = Vec::new();
         sketch.messages.retain(|it| {
             let is_repeated = lossy_links.contains(&(it.from, it.to));
-            lossy_links.extend((it.ending == Ending::Lost).then_some((it.from, it.to)));
+            lossy_links.extend(it.ending.is_lost().then_some((it.from, it.to)));
             it.ended <= end && !is_repeated
         });
         let looks = sketch.actors.iter().filter_map(|actor| actor.look(end));

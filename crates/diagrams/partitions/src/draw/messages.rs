@@ -82,8 +82,8 @@ pub fn transits(
             && matches!(&it.msg, Msg::Detector(msg) if matches!(msg, monitor::Msg::Swim(_)) == is_swim)
     };
     let flights = picture.run.playhead().in_flight_messages().filter(is_selected).map(|it| {
-        let (ended, is_lost) = (it.apparent_due(now).max(now + Time::us(1)), it.loss.is_some());
-        Transit { id: it.id.0, ends, sent: it.sent, ended, is_lost, role, symbol }
+        let (ended, loss) = (it.apparent_due(now).max(now + Time::us(1)), it.loss);
+        Transit { id: it.id.0, ends, sent: it.sent, ended, loss, role, symbol }
     });
     let mut transits: Vec<Transit> = flights.collect();
     let interval = if is_swim { params.swim_period } else { params.heartbeat };
@@ -98,13 +98,13 @@ pub fn transits(
         if is_one_way || transits.iter().any(is_key) { Role::Watched } else { Role::Followed };
     let state = |at: Time| picture.truth.link_state(ends, at.min(params.length - Time::us(1)));
     let is_sending = !picture.truth.down(now).contains(from);
-    let lost = last.filter(|it| it.is_lost && is_sending && state(it.sent) == state(now));
+    let lost = last.filter(|it| it.loss.is_some() && is_sending && state(it.sent) == state(now));
     transits.extend(lost.map(|it| Transit {
         id: it.id,
         ends,
         sent: it.sent,
         ended: it.ended,
-        is_lost: true,
+        loss: it.loss,
         role,
         symbol,
     }));

@@ -311,13 +311,13 @@ impl Timeline<'_> {
         let (pair, method) = (params.pair(), params.method());
         let period = (Time::us(self.scale.from_us), self.picture.now());
         let is_trusted = |at| {
-            !record.down(at).contains(pair.0)
+            !record.down_at(at).contains(pair.0)
                 && record.last_change(pair, method, at).is_none_or(|it| !it.note.suspects)
         };
         let lost = record
             .heartbeats
             .transits(pair, method, period)
-            .filter(|it| it.is_lost && is_trusted(it.ended));
+            .filter(|it| it.loss.is_some() && is_trusted(it.ended));
         let mut xs: Vec<f32> = lost.map(|it| self.scale.x(it.ended.as_us())).collect();
         xs.dedup_by(|next, kept| *next - *kept < CROSS_WIDTH / 2.0);
         for x in xs {

@@ -7,7 +7,7 @@ use super::{DecisionTerm, Narrator, ObservableConsensus, RoundTerm, notation};
 use crate::sketch::{Labels, Replay};
 use figure::knowledge::{Incomparable, InputKind, Knowledge, Typed};
 use figure::names::node::marked;
-use figure::sketch::{Detail, Ending, Fill, Look, Sketch, Status, Value};
+use figure::sketch::{Detail, Fill, Look, Sketch, Status, Value};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::{Bit, Note};
@@ -107,7 +107,7 @@ impl<'a, P: SketchedConsensus> Narrator<'a, P> {
         let mut sketch = self.replay(until).sketch(&mut self.labels(style));
         // An adversary delays a message after it is sent, so only the whole run shows that it is late.
         for message in &mut sketch.messages {
-            if message.ended - message.sent > style.timely && message.ending != Ending::Lost {
+            if message.ended - message.sent > style.timely && !message.ending.is_lost() {
                 let rest = style.timely / 5;
                 message.held = Some((message.sent + style.timely - rest, message.ended - rest));
                 tr!("late").clone_into(&mut message.label);

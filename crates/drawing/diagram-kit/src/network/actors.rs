@@ -83,10 +83,6 @@ impl Actor {
             Body::Client(client) => Client::port(client.room, other),
         }
     }
-
-    pub(super) fn is_crashed(&self) -> bool {
-        matches!(&self.body, Body::Node(node) if node.status == Status::Crashed)
-    }
 }
 
 fn as_strs(texts: &[String]) -> Vec<&str> {

@@ -1,16 +1,19 @@
 //! Draws the links, and finds the point on a link at which its messages are lost.
 
 use super::messages::{Role, Transit};
-use super::{Actor, Body, Painter, Route};
+use super::{Body, Painter, Route};
 use crate::cast::{self, Line};
 use crate::target::ClusterTarget;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
 use machine::NodeId;
 use scene::{Color, HAIRLINE, Hit, Rect, Scene, Style, Target};
+use sim::LossReason;
 
 /// The share of its link after which a message is lost, unless a boundary stops it.
 const LOSS_SHARE: f32 = 0.55;
+/// The same for a message that reaches a crashed receiver.
+const RECEIVER_SHARE: f32 = 0.9;
 /// The largest number of links across a partition that are drawn although they have lost nothing.
 const CUT_LINKS_MAX: usize = 2;
 /// The largest number of failed links that are added to those of the diagram.
@@ -59,15 +62,12 @@ impl Painter<'_> {
         is_blocked(from, to) && !self.network.line(from, to).is_some_and(is_explained)
     }
 
-    /// Returns the share of a route after which a message is lost.
-    pub(super) fn loss_share(&self, ends: (NodeId, NodeId), route: Route, is_over: bool) -> f32 {
+    /// Returns the share of a route after which the link loses or blocks a message.
+    pub(super) fn link_loss_share(&self, ends: (NodeId, NodeId), route: Route) -> f32 {
         if let Some(share) = self.boundary_stop(ends, route.ends) {
             share
-        } else if self.has_own_cross(ends) {
-            if (self.network.is_blocked)(ends.1, ends.0) { 0.5 } else { LOSS_SHARE }
-        } else if is_over && self.network.actor(ends.1).is_some_and(Actor::is_crashed) {
-            // The message has reached a node that cannot take it.
-            0.9
+        } else if self.has_own_cross(ends) && (self.network.is_blocked)(ends.1, ends.0) {
+            0.5
         } else {
             LOSS_SHARE
         }
@@ -76,11 +76,16 @@ impl Painter<'_> {
     /// Returns the path of a message. That of a lost message ends where it is lost.
     pub(super) fn path(&self, message: &Transit) -> Option<Route> {
         let route = self.route(message.ends, Some(message.id))?;
-        if !message.is_lost {
-            return Some(route);
-        }
+        let Some(reason) = message.loss else { return Some(route) };
         let (ends @ (from, to), is_blocked) = (message.ends, self.network.is_blocked);
-        let share = self.loss_share(ends, route, message.ended <= self.network.now);
+        let share = match reason {
+            LossReason::Down => RECEIVER_SHARE,
+            LossReason::Random
+            | LossReason::Cut
+            | LossReason::Dropped
+            | LossReason::Full
+            | LossReason::Queue => self.link_loss_share(ends, route),
+        };
         // The blocked direction of a one-way link has its own lane.
         let is_one_way = is_blocked(from, to) && !is_blocked(to, from);
         let offset = match message.role {
@@ -139,7 +144,7 @@ impl Painter<'_> {
                 [is_reversed, _] => {
                     let (open, blocked) =
                         if is_reversed { (route.reversed(), (a, b)) } else { (route, (b, a)) };
-                    draw_one_way(scene, open, self.loss_share(blocked, open.reversed(), false));
+                    draw_one_way(scene, open, self.link_loss_share(blocked, open.reversed()));
                     "one-way"
                 }
             };

@@ -8,6 +8,7 @@ use i18n::tr;
 use machine::{NodeId, Time};
 use scene::label::is_free;
 use scene::{Color, Hit, Point, Rect, Scene};
+use sim::LossReason;
 use std::cmp::Reverse;
 
 /// The largest numbers of drawn messages in flight that are not followed, and of tokens in flight.
@@ -24,6 +25,11 @@ const KEY_LINGERING: u64 = 1;
 const CROSS_GAP: f32 = 12.0;
 /// Half the size of a cross.
 const CROSS_REACH: f32 = 6.0;
+/// The share of its path by which a cross retreats from a text, and the largest number of such steps.
+const RETREAT: f32 = 0.1;
+const RETREATS_MAX: u8 = 8;
+/// The same share for a cross that must stay near its crashed receiver.
+const RECEIVER_RETREAT: f32 = 0.04;
 const DOT_RADIUS: f32 = 4.0;
 const DOT_TRAIL: f32 = 18.0;
 
@@ -52,8 +58,8 @@ pub struct Transit {
     pub sent: Time,
     /// The time at which it arrives or is lost, which may be in the future.
     pub ended: Time,
-    /// True if it is lost at that time.
-    pub is_lost: bool,
+    /// The reason for which it is lost at that time, unless it arrives.
+    pub loss: Option<LossReason>,
     /// Its importance.
     pub role: Role,
     /// The id of its legend symbol.
@@ -72,6 +78,19 @@ impl Transit {
     }
 }
 
+/// Returns the name of the cross at which a message ends. Only a random loss is called lost.
+#[must_use]
+pub fn loss_label(reason: LossReason) -> &'static str {
+    match reason {
+        LossReason::Random => tr!("message lost"),
+        LossReason::Cut => tr!("message blocked: its link was cut"),
+        LossReason::Down => tr!("message not received: its receiver was down"),
+        LossReason::Dropped => tr!("message dropped"),
+        LossReason::Full => tr!("message dropped: too many messages were waiting"),
+        LossReason::Queue => tr!("message dropped: the link's queue was full"),
+    }
+}
+
 impl<'a> Painter<'a> {
     /// Returns true if a lost message still describes the present.
     fn is_current(&self, loss: &Transit, role: Role) -> bool {
@@ -87,10 +106,10 @@ impl<'a> Painter<'a> {
                 (Role::Watched | Role::Marked, true) => !self.has_own_cross(loss.ends),
                 (Role::Marked, false) => true,
                 (Role::Followed, _) => !later
-                    .any(|it| it.role == Role::Followed && !it.is_lost && it.sent <= network.now),
+                    .any(|it| it.role == Role::Followed && it.loss.is_none() && it.sent <= network.now),
                 (_, false) => {
                     network.now <= loss.ended + loss.ended.saturating_sub(loss.sent) * LINGERING
-                        && !later.any(|it| !it.is_lost && it.ended <= network.now)
+                        && !later.any(|it| it.loss.is_none() && it.ended <= network.now)
                 }
             }
     }
@@ -99,7 +118,7 @@ impl<'a> Painter<'a> {
     pub(super) fn losses(&self, scene: &Scene) -> Vec<&'a Transit> {
         let network = self.network;
         let is_recent =
-            |it: &&Transit| it.is_lost && (network.changed_at..=network.now).contains(&it.ended);
+            |it: &&Transit| it.loss.is_some() && (network.changed_at..=network.now).contains(&it.ended);
         let mut lost: Vec<_> = network
             .messages
             .iter()
@@ -123,10 +142,9 @@ impl<'a> Painter<'a> {
 
     pub(super) fn draw_losses(&self, scene: &mut Scene, losses: &[&Transit]) {
         for (index, loss) in losses.iter().enumerate() {
-            let (Some(path), target) = (self.path(loss), RunTarget::Message(loss.id)) else {
-                continue;
-            };
-            let Some(path) = clear_of_texts(scene, path) else { continue };
+            let (Some(path), Some(reason)) = (self.path(loss), loss.loss) else { continue };
+            let Some(path) = clear_of_texts(scene, path, reason) else { continue };
+            let target = RunTarget::Message(loss.id);
             if loss.role != Role::Marked {
                 path.draw_lost_way(scene);
             }
@@ -145,7 +163,7 @@ impl<'a> Painter<'a> {
                 cast::cross(scene, path.point(1.0))
             };
             if self.network.is_main_run {
-                scene.add_hit(Hit::pointer_only(target, tr!("message lost"), rect).symbol(LOST));
+                scene.add_hit(Hit::pointer_only(target, loss_label(reason), rect).symbol(LOST));
             }
         }
     }
@@ -159,7 +177,7 @@ impl<'a> Painter<'a> {
             in_flight.map(|it| (it.role_in(scene, network.now), it)).collect();
         flights.retain(|(role, it)| {
             *role > Role::Routine
-                || !(scene.print || it.is_lost && (network.is_blocked)(it.ends.0, it.ends.1))
+                || !(scene.print || it.loss.is_some() && (network.is_blocked)(it.ends.0, it.ends.1))
         });
         // Thinning by id keeps a message visible for its whole flight.
         let count = flights.iter().filter(|(role, _)| *role < Role::Followed).count();
@@ -206,8 +224,9 @@ impl<'a> Painter<'a> {
 }
 
 /// Shortens the path of a lost message until its cross covers no text, if that is possible.
-fn clear_of_texts(scene: &Scene, path: Route) -> Option<Route> {
-    let mut paths = (0..8_u8).map(|step| path.shortened(1.0 - f32::from(step) / 10.0));
+fn clear_of_texts(scene: &Scene, path: Route, reason: LossReason) -> Option<Route> {
+    let stride = if reason == LossReason::Down { RECEIVER_RETREAT } else { RETREAT };
+    let mut paths = (0..RETREATS_MAX).map(|step| path.shortened(1.0 - f32::from(step) * stride));
     paths.find(|it| is_free(scene, Rect::around(it.point(1.0), CROSS_REACH, CROSS_REACH)))
 }
 

@@ -4,6 +4,7 @@ use super::*;
 use crate::cast::{Fill, Side};
 use figure::RunTarget;
 use scene::{Item, Point, Shape};
+use sim::LossReason::{self, Cut, Down, Random};
 
 const PLACES: [(f32, f32); 3] = [(100.0, 60.0), (100.0, 240.0), (400.0, 150.0)];
 const AROUND_C: &[(u8, u8)] = &[(0, 2), (2, 0), (1, 2), (2, 1)];
@@ -25,9 +26,9 @@ fn actor(index: u8) -> Actor {
 }
 
 /// Returns a message from A to C that is in flight for 10 ms.
-fn message(id: u32, sent_ms: u64, is_lost: bool, role: Role) -> Transit {
+fn message(id: u32, sent_ms: u64, loss: Option<LossReason>, role: Role) -> Transit {
     let (sent, ended) = (Time::ms(sent_ms), Time::ms(sent_ms + 10));
-    Transit { id, ends: (NodeId(0), NodeId(2)), sent, ended, is_lost, role, symbol: "write" }
+    Transit { id, ends: (NodeId(0), NodeId(2)), sent, ended, loss, role, symbol: "write" }
 }
 
 /// Draws the network at 500 ms. Its links last changed at 100 ms.
@@ -82,12 +83,12 @@ fn a_one_way_link_points_in_the_direction_that_works() {
 fn a_loss_stays_only_while_it_describes_the_present() {
     let is_drawn =
         |blocked, messages: &[Transit]| symbol_of(&draw(blocked, messages), "m:1").is_some();
-    let lost = |sent, role| message(1, sent, true, role);
+    let lost = |sent, role| message(1, sent, Some(Random), role);
     assert!(is_drawn(&[], &[lost(480, Role::Routine)]));
     assert!(!is_drawn(&[], &[lost(200, Role::Routine)]), "an old routine loss");
     assert!(is_drawn(&[], &[lost(200, Role::Followed)]));
     assert!(!is_drawn(&[], &[lost(95, Role::Followed)]), "a loss from before the heal");
-    assert!(!is_drawn(&[], &[lost(200, Role::Followed), message(2, 300, false, Role::Followed)]));
+    assert!(!is_drawn(&[], &[lost(200, Role::Followed), message(2, 300, None, Role::Followed)]));
     assert!(is_drawn(AROUND_C, &[lost(200, Role::Watched)]));
     assert!(!is_drawn(AROUND_C, &[lost(480, Role::Routine)]), "the zigzag explains it");
     assert!(!is_drawn(&[], &[lost(600, Role::Followed)]), "a message from the future");
@@ -95,9 +96,22 @@ fn a_loss_stays_only_while_it_describes_the_present() {
 
 #[test]
 fn a_blocked_message_stops_before_the_boundary() {
-    let scene = draw(AROUND_C, &[message(1, 200, true, Role::Watched)]);
+    let scene = draw(AROUND_C, &[message(1, 200, Some(Cut), Role::Watched)]);
     let cross = scene.hits.iter().find(|hit| hit.target.as_str() == "m:1").expect("a loss").rect;
     assert!((225.0..250.0).contains(&cross.center().x), "{cross:?}");
+}
+
+#[test]
+fn the_place_and_the_name_of_a_cross_follow_from_its_reason() {
+    let cross = |to, reason| {
+        let lost = message(1, 480, Some(reason), Role::Watched);
+        let scene = draw(&[], &[Transit { ends: (NodeId(2), NodeId(to)), ..lost }]);
+        let hit = scene.hits.iter().find(|hit| hit.target.as_str() == "m:1").expect("a loss");
+        (hit.rect.center().x < 170.0, hit.label.to_string())
+    };
+    // A has restarted since, and B is down now. Neither fact changes the reason.
+    assert_eq!(cross(0, Down), (true, "message not received: its receiver was down".into()));
+    assert_eq!(cross(1, Random), (false, "message lost".into()));
 }
 
 #[test]

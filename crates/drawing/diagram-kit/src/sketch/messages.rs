@@ -57,7 +57,7 @@ impl<'a> Placed<'a> {
         let end = start.max(match message.ending {
             Ending::Delivered | Ending::Ignored => length - start,
             Ending::Undeliverable => length - start - CROSS_ROOM + 6.0,
-            Ending::Lost => {
+            Ending::Lost(_) => {
                 let shares = space.barriers.iter().filter_map(|it| crossing(route.line, *it));
                 // The barrier of a bent route is in its middle, where the straight line misses it.
                 let share = if route.bend == 0.0 { 0.6 } else { 0.5 };

@@ -131,7 +131,7 @@ impl<M: Machine> Recorder<'_, M> {
         message.ending = match loss {
             None => Ending::Delivered,
             Some(LossReason::Down) => Ending::Undeliverable,
-            Some(_) => Ending::Lost,
+            Some(reason) => Ending::Lost(reason),
         };
     }
 }

@@ -57,7 +57,7 @@ pub fn visible(sketch: &Sketch, now: Time) -> Vec<Shown<'_>> {
             || match it.ending {
                 Ending::Delivered => false,
                 Ending::Ignored => !it.label.is_empty() || it.ended == last_arrival[it.to],
-                Ending::Lost => is_last && (cuts.contains(&(it.from, it.to)) || is_recent()),
+                Ending::Lost(_) => is_last && (cuts.contains(&(it.from, it.to)) || is_recent()),
                 Ending::Undeliverable => is_last && is_down(),
             }
     };

@@ -1,9 +1,10 @@
 //! A sketch or a sequence in words, for assistive technology.
 
-use super::{Actor, Ending, Message, Request, Sheet, Sketch, Status};
+use super::{Actor, Message, Request, Sheet, Sketch, Status};
 use crate::sentences;
 use i18n::tr;
 use machine::Time;
+use sim::LossReason::{Cut, Down, Dropped, Full, Queue, Random};
 
 /// The largest number of requests or messages that the description of a sequence lists for a run.
 const LISTED_MAX: usize = 12;
@@ -71,10 +72,12 @@ impl Sketch {
         let texts = [&message.contents, &message.label, &message.value.text];
         let contents =
             texts.into_iter().find(|it| !it.is_empty()).map_or(tr!("a message"), String::as_str);
-        match message.ending {
+        match message.ending.loss() {
             _ if message.ended > now => tr!("{from} to {to}: {contents} (in transit)."),
-            Ending::Lost | Ending::Undeliverable => tr!("{from} to {to}: {contents} (lost)."),
-            Ending::Delivered | Ending::Ignored => tr!("{from} to {to}: {contents}."),
+            None => tr!("{from} to {to}: {contents}."),
+            Some(Cut) => tr!("{from} to {to}: {contents} (blocked)."),
+            Some(Down) => tr!("{from} to {to}: {contents} (receiver down)."),
+            Some(Random | Dropped | Full | Queue) => tr!("{from} to {to}: {contents} (lost)."),
         }
     }
 }

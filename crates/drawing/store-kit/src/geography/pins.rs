@@ -116,7 +116,7 @@ impl<'a> Pins<'a> {
             message.ends = (from, to);
             // A lost token needs a line, which shows where it was going.
             let is_new = from != to && !links.contains(&(from, to)) && !links.contains(&(to, from));
-            if message.is_lost && message.role == Followed && message.sent <= report.now && is_new {
+            if message.loss.is_some() && message.role == Followed && message.sent <= report.now && is_new {
                 links.push((from, to));
             }
         }

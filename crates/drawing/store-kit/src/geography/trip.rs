@@ -5,7 +5,7 @@
 
 use super::{ROUTE, Sites};
 use crate::cluster::{
-    Circumstance, ClientOperation, ClusterMonitor, EndedMessage, EventKind, MessageKind,
+    Circumstance, ClientOperation, ClusterMonitor, RecentMessage, EventKind, MessageKind,
     ObservableStore, Role, Run, StoreEvent,
 };
 use i18n::tr;
@@ -24,7 +24,7 @@ pub const BADGE_RADIUS: f32 = 9.0;
 /// The messages of a critical path on one link.
 pub struct Leg {
     /// The first message.
-    pub first: EndedMessage,
+    pub first: RecentMessage,
     /// The number of messages, in both directions.
     pub messages: u64,
     /// The number of those messages that go against the direction of the first.

@@ -12,7 +12,7 @@ use crate::summary::{short_title, title};
 use diagram_kit::cast::{self, Side, Status};
 use diagram_kit::network::{Actor, Body, ClientBody, Network, NodeBody, Role, Transit};
 use figure::RunTarget;
-use figure::sketch::{Ending, Look, Message, Sketch};
+use figure::sketch::{Look, Message, Sketch};
 use i18n::tr;
 use layers_shared::target::LayersTarget;
 use machine::{NodeId, Time};
@@ -104,7 +104,7 @@ impl<'a> Stage<'a> {
             ends: (id(it.from), id(it.to)),
             sent: it.sent,
             ended: it.ended,
-            is_lost: it.ending == Ending::Lost,
+            loss: it.ending.loss(),
             // Only the write keeps its token at the partition.
             role: if it.from == ISOLATED && it.ended <= now {
                 Role::Watched

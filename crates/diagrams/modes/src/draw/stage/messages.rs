@@ -89,7 +89,7 @@ impl Stage<'_> {
             snapshot.in_flight.iter().find(|it| it.id == id).is_some_and(|it| {
                 report.servers() > LINKED_MAX
                     || self.is_scripted
-                        && !it.will_be_lost
+                        && it.loss.is_none()
                         && snapshot.is_routine(it.kind, it.ends, it.sent)
             })
         };
@@ -102,15 +102,7 @@ impl Stage<'_> {
             let is_shown = it.role > Role::Routine || it.ended <= report.now || is_key(it.id);
             (is_shown || !is_hidden(it.id)) && losses.iter().all(|lost| lost.id != it.id)
         });
-        messages.extend(losses.iter().map(|it| Transit {
-            id: it.id,
-            ends: (it.from, it.to),
-            sent: it.sent,
-            ended: it.ended.unwrap_or(report.now),
-            is_lost: true,
-            role: Role::Followed,
-            symbol: LOST,
-        }));
+        messages.extend(losses.iter().map(|it| it.followed(LOST)));
         messages
     }
 }

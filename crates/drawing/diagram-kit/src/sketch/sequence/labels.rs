@@ -161,7 +161,7 @@ impl<'a> Placer<'a> {
         let bounds = Rect::new(0.0, edge, builder.length, grid.breadth() - 2.0 * edge);
         let is_lost = |it: &&Arrow| {
             let ending = builder.sketch.messages[it.message].ending;
-            it.ends && matches!(ending, Ending::Lost | Ending::Undeliverable)
+            it.ends && matches!(ending, Ending::Lost(_) | Ending::Undeliverable)
         };
         let lost = arrows.iter().filter(is_lost).map(|it| it.line).collect();
         Self { grid, bounds, lanes, solids, symbols, lines, lost, labels: Vec::new() }

@@ -272,7 +272,7 @@ impl<'a> Spacing<'a> {
         let ends = |it: &Message| [(it.from, it.sent), (it.to, it.ended)];
         for simultaneous in sketch.messages.chunk_by(|a, b| a.sent == b.sent) {
             for message in simultaneous {
-                let shortfall = if message.ending == Ending::Lost { LOSS_SHORTFALL } else { 0.0 };
+                let shortfall = if message.ending.is_lost() { LOSS_SHORTFALL } else { 0.0 };
                 let twins = simultaneous.iter().filter(|it| ends(it) == ends(message)).count();
                 self.connect(run, ends(message), shortfall, twin_spread(twins));
                 if message.held.is_some() && message.ended > sketch.end {

@@ -8,7 +8,7 @@ use super::ClusterMonitor;
 use crate::cluster::analysis::ClientOperation;
 use crate::cluster::config::{Run, names};
 use crate::cluster::sketch::stores::payload;
-use crate::cluster::snapshot::EndedMessage;
+use crate::cluster::snapshot::RecentMessage;
 use crate::cluster::store::{self, Msg, ObservableStore};
 use crate::cluster::text_alternative::{self, role_name};
 use crate::cluster::{Purpose, episode, text};
@@ -21,7 +21,7 @@ use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::WireMessage;
 use scene::{Target, number};
-use sim::NodeNames;
+use sim::{LossReason, NodeNames};
 
 /// The largest number of messages in a critical path.
 const CRITICAL_PATH_MAX: usize = 32;
@@ -32,7 +32,7 @@ enum Status {
     InFlight,
     Held,
     Arrived,
-    Lost,
+    Lost(LossReason),
 }
 
 /// A message that is in flight, delivered or lost.
@@ -55,7 +55,9 @@ impl<S: ObservableStore> MessageView<'_, S> {
             Status::InFlight => tr!("Sent {sent} s, due {until} s."),
             Status::Held => tr!("Sent {sent} s, and held until its release."),
             Status::Arrived => tr!("Sent {sent} s, arrived {until} s."),
-            Status::Lost => tr!("Sent {sent} s, lost {until} s."),
+            Status::Lost(reason) => {
+                tr!("Sent {sent} s, discarded {until} s: {reason}.", reason = text::loss(reason))
+            }
         };
         sentences(&tr!("{from} to {to}, #{id}: {content}.", id = self.id), &times)
     }
@@ -75,7 +77,7 @@ fn find_message<S: ObservableStore>(run: &Run<S>, id: u32) -> Option<MessageView
         });
     flight.or_else(|| {
         let message = run.trail().messages().find(|message| message.id.0 == id)?;
-        let status = if message.lost.is_some() { Status::Lost } else { Status::Arrived };
+        let status = message.lost.map_or(Status::Arrived, Status::Lost);
         let times = (message.sent, message.ended);
         Some(MessageView { id, ends: (message.from, message.to), times, status, msg: &message.msg })
     })
@@ -204,7 +206,7 @@ impl ClusterMonitor {
         let Some(message) = find_message(run, id) else { return Vec::new() };
         let mut jumps = message_jumps(message.times);
         jumps.pop_if(|_| message.status == Status::Held);
-        if message.status == Status::Lost {
+        if matches!(message.status, Status::Lost(_)) {
             jumps[1].1 = tr!("Go to when it was lost");
         }
         jumps
@@ -223,12 +225,12 @@ impl ClusterMonitor {
         &self,
         run: &Run<S>,
         operation: &ClientOperation,
-    ) -> Vec<EndedMessage> {
+    ) -> Vec<RecentMessage> {
         let answer = run.trail().messages().find(|message| {
             matches!(message.msg, WireMessage::Response(id, ..) if id == operation.id)
                 && message.lost.is_none()
         });
-        let arrived = || self.snapshot.ended_messages.iter().filter(|message| !message.lost);
+        let arrived = || self.snapshot.ended_messages.iter().filter(|it| it.loss.is_none());
         let mut next =
             answer.and_then(|answer| arrived().find(|message| message.id == answer.id.0));
         let mut path = Vec::new();
@@ -236,7 +238,7 @@ impl ClusterMonitor {
         while let Some(message) = next.filter(|_| path.len() < CRITICAL_PATH_MAX) {
             path.push(*message);
             let (sender, _) = message.ends;
-            let is_cause = |other: &&EndedMessage| {
+            let is_cause = |other: &&RecentMessage| {
                 let (_, receiver) = other.ends;
                 receiver == sender && other.ended == message.sent && other.sent >= operation.invoked
             };

@@ -10,7 +10,7 @@ use crate::Workbench;
 use crate::sketch::aborted;
 use diagram_kit::agreement::EventKind;
 use figure::run::Run as _;
-use figure::sketch::{Detail, Ending, Fill, Look, Sketch, Status, Value};
+use figure::sketch::{Detail, Fill, Look, Sketch, Status, Value};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::consensus::Note;
@@ -96,7 +96,7 @@ fn remove_interrupted_sends(sketch: &mut Sketch, bench: Workbench<'_>) {
     let events = &bench.narrator().record().events;
     sketch.messages.retain(|message| {
         let crash = (message.sent, COORDINATOR, &EventKind::Crashed);
-        (message.from, message.ending) != (COORDINATOR.index(), Ending::Lost)
+        message.from != COORDINATOR.index() || !message.ending.is_lost()
             || !events.iter().any(|it| (it.at, it.node, &it.kind) == crash)
     });
     let (cuts, coordinator) = (&sketch.cuts, &sketch.actors[COORDINATOR.index()]);
