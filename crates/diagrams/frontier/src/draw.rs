@@ -25,7 +25,6 @@ use i18n::tr;
 
 use diagram_kit::plot::Plot;
 use figure::LegendSymbol;
-use scene::chart::format_short;
 use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 
 /// The legend symbols that this diagram adds to those of the cluster and the map.
@@ -101,10 +100,6 @@ const FAR_OFFSETS: [(f32, f32); 8] = [
 const MARK_CLEARANCE: f32 = 9.0;
 /// The largest number of labels in the main picture's chart. Tooltips name the other marks.
 const LABELS_MAX: usize = 3;
-/// The largest number of tick intervals on an axis.
-const TICK_STEPS_MAX: f64 = 6.0;
-/// The smallest distance between two ticks of the vertical axis. Horizontal ones need twice as much.
-const TICK_SPACING_MIN: f32 = 20.0;
 
 /// The data of the chart.
 pub struct Chart<'a> {
@@ -206,23 +201,6 @@ impl Chart<'_> {
             .filter_map(|it| it.value_or_bound(axis))
             .chain(self.user_values[index])
             .fold(0.0, f64::max)
-    }
-}
-
-/// Draws the ticks of the horizontal or else the vertical axis, which ends at the value `end`.
-pub fn draw_ticks(plot: &Plot, is_x: bool, end: f64, scene: &mut Scene) {
-    let length = if is_x { plot.rect.w / 2.0 } else { plot.rect.h };
-    let steps_max = f64::from(length / TICK_SPACING_MIN).clamp(1.0, TICK_STEPS_MAX);
-    // The step is the first of 1, 2, 5, 10, 20 and so on that is large enough.
-    let mut step = 1.0;
-    for factor in [2.0, 2.5, 2.0].into_iter().cycle() {
-        if step * steps_max >= end {
-            break;
-        }
-        step *= factor;
-    }
-    for value in (0..=(end / step) as u32).map(|index| f64::from(index) * step) {
-        plot.draw_tick(scene, is_x, value / end, format_short(value));
     }
 }
 
@@ -388,7 +366,7 @@ impl Canvas<'_> {
         self.plot.draw_axes(self.scene, &x, &y);
         for (axis_index, end) in self.ends.into_iter().enumerate() {
             if self.has_values(self.axes[axis_index]) {
-                draw_ticks(&self.plot, axis_index == 0, end, self.scene);
+                self.plot.draw_ticks(self.scene, axis_index == 0, end);
             }
         }
         let progress = self.chart.designs.progress().map(|percent| tr!("Measuring: {percent} %"));

@@ -3,7 +3,7 @@
 
 use super::designs::{Designs, Scope};
 use super::diagram::latency_bound_ms;
-use super::draw::{FRONTIER_LINE, IMPOSSIBLE, UNBEATEN, USER, draw_ticks};
+use super::draw::{FRONTIER_LINE, IMPOSSIBLE, UNBEATEN, USER};
 use super::measurement::Measurement;
 use super::params::{Axis, Params};
 use super::scale;
@@ -59,8 +59,8 @@ pub fn draw(params: &Params, designs: &Designs, scene: &mut Scene) {
     let plot = Plot::compact(chart);
     let [x, y] = AXES.map(|it| tr!("{measure} ({unit})", measure = it.heading(), unit = it.unit()));
     plot.draw_axes(scene, &x, &y);
-    draw_ticks(&plot, true, ends[0], scene);
-    draw_ticks(&plot, false, ends[1], scene);
+    plot.draw_ticks(scene, true, ends[0]);
+    plot.draw_ticks(scene, false, ends[1]);
     Zones { plot, ends, scene }.draw(latency_bound_ms(params), &frontier, own);
 }
 

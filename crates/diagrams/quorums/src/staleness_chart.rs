@@ -54,16 +54,15 @@ impl StalenessChart<'_> {
         let end = self.duration();
         let (time, stale) =
             (Axis::linear("", (0.0, end), 6), Axis::linear("", (0.0, start.max(1.0)), 5));
-        let last_tick = |axis: &Axis| axis.ticks().last().map_or(1.0, |tick| tick.value);
-        let (end, top) = (last_tick(&time).max(end), last_tick(&stale).max(start));
+        let (end, top) = (time.range().end, stale.range().end);
         let title =
             if area.w < TITLE_WIDTH_MIN { "ms" } else { tr!("Time since the write finished (ms)") };
         frame.draw_axes(scene, title, tr!("Stale reads"));
         for tick in time.ticks() {
-            frame.draw_tick(scene, true, tick.value / end, tick.label.clone());
+            frame.draw_tick(scene, true, time.share(tick.value), tick.label.clone());
         }
         for tick in stale.ticks() {
-            plot.draw_tick(scene, false, tick.value / top, format!("{} %", tick.label));
+            plot.draw_tick(scene, false, stale.share(tick.value), format!("{} %", tick.label));
         }
         let point = |trials: &Trials, share: f64| {
             plot.point(share, stale_percent(trials, share * end) / top)

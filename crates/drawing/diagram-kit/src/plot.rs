@@ -1,5 +1,6 @@
 //! The axes and the direct labels of a large chart that needs no legend.
 
+use scene::chart::Axis;
 use scene::layout::{LabelRequest, place_labels};
 use scene::metrics::text_width;
 use scene::{Color, Point, Rect, Scene, Style, TextStyle};
@@ -9,6 +10,10 @@ const SMALL_WIDTH: f32 = 560.0;
 const SMALL_HEIGHT: f32 = 380.0;
 /// The distance between the small squares that keep labels clear of a line.
 const OBSTACLE_SPACING: f32 = 10.0;
+/// The largest number of tick intervals on an axis.
+const TICK_STEPS_MAX: usize = 6;
+/// The smallest distance between two ticks of the y axis. Those of the x axis need twice as much.
+const TICK_SPACING_MIN: f32 = 20.0;
 const AXIS: Style = Style::stroke(Color::Muted, 1.25);
 
 /// The data area of a chart, and the parts of it that labels must keep clear of.
@@ -66,6 +71,16 @@ impl Plot {
             self.text.middle(),
         );
         scene.text(corners[0].offset(-3.2 * font_size, -1.1 * font_size), y_title, self.text);
+    }
+
+    /// Draws round ticks along the x axis, or else the y axis, which runs from 0 to `end`.
+    pub fn draw_ticks(&self, scene: &mut Scene, is_x: bool, end: f64) {
+        let length = if is_x { self.rect.w / 2.0 } else { self.rect.h };
+        let steps_max = ((length / TICK_SPACING_MIN) as usize).min(TICK_STEPS_MAX);
+        let axis = Axis::window("", (0.0, end), steps_max);
+        for tick in axis.ticks() {
+            self.draw_tick(scene, is_x, axis.share(tick.value), tick.label.clone());
+        }
     }
 
     /// Draws a labelled tick at a fraction of the x axis, or else of the y axis.

@@ -14,7 +14,6 @@ pub mod grid;
 mod measure;
 mod plot;
 pub mod sampling;
-mod scale;
 mod summary;
 mod text;
 

@@ -143,7 +143,7 @@ impl Picture<'_> {
         let x = Axis::linear(tr!("Time (s)"), (0.0, self.end.as_s_f64()), 4);
         let y = axis(tr!("Data delivered (kB)"), &series, 5);
         let now = self.now.as_s_f64();
-        let rules = [Rule::Moment(now, String::new())];
+        let rules = [Rule::Moment(now)];
         let lines =
             LineChart { x: &x, y: &y, note: "", series: &series, rules: &rules, selected: None };
         let ends = (lines.point(area, now, 0.0), lines.point(area, now, y.range().end));

@@ -15,6 +15,7 @@ use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::{tr, translate};
 use machine::{Ratio, Time};
+use scene::chart::Axis;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
@@ -270,8 +271,8 @@ struct Chart<'a> {
     lanes: Lanes,
     /// The number of samples between two points of a curve.
     step: usize,
-    /// The end of the vertical axis. It covers the whole run, so it stays fixed during playback.
-    axis_max: f64,
+    /// The vertical axis. It covers the whole run, so it stays fixed during playback.
+    axis: Axis,
 }
 
 impl<'a> Chart<'a> {
@@ -292,11 +293,13 @@ impl<'a> Chart<'a> {
         let kinds = BANDS.iter().filter(|(.., applies)| whole_run.iter().any(applies)).count();
         let headroom = if kinds > 1 { 38.0 } else { 20.0 } / lanes.rect.h.max(100.0);
         let axis_max = values.fold(10.0, f64::max) / f64::from(1.0 - headroom);
-        Self { params, samples: run.samples(now), curves, lanes, step, axis_max }
+        let steps_max = ((lanes.rect.h / VALUE_TICK_SPACING) as usize).min(axis_max as usize);
+        let axis = Axis::window("", (0.0, axis_max), steps_max);
+        Self { params, samples: run.samples(now), curves, lanes, step, axis }
     }
 
     fn y(&self, value: f64) -> f32 {
-        self.lanes.rect.bottom() - self.lanes.rect.h * (value / self.axis_max).min(1.0) as f32
+        self.lanes.rect.bottom() - self.lanes.rect.h * self.axis.share(value) as f32
     }
 
     /// Returns a curve's point at the sample with the index `last`.
@@ -312,13 +315,9 @@ impl<'a> Chart<'a> {
 
     fn draw_axes(&self, scene: &mut Scene) {
         bars::draw_axis(scene, &self.lanes);
-        let rect = self.lanes.rect;
-        let tick = tick_step(
-            self.axis_max * f64::from(VALUE_TICK_SPACING / rect.h.max(VALUE_TICK_SPACING)),
-        );
-        for value in (0..=(self.axis_max / tick) as u32).map(|index| f64::from(index) * tick) {
-            let at = Point::new(rect.x - 6.0, self.y(value));
-            try_fit(scene, scene.bounds(), at, &[&number::decimal(value, 0)], TEXT.muted().end());
+        for tick in self.axis.ticks() {
+            let at = Point::new(self.lanes.rect.x - 6.0, self.y(tick.value));
+            try_fit(scene, scene.bounds(), at, &[&tick.label], TEXT.muted().end());
         }
     }
 
@@ -406,14 +405,4 @@ impl<'a> Chart<'a> {
             (top, needed) = (top + height, needed - height);
         }
     }
-}
-
-/// Returns the smallest of 1, 2, 5, 10, 20 and so on that is at least `minimum`.
-fn tick_step(minimum: f64) -> f64 {
-    let (mut step, mut index) = (1.0, 0);
-    while step < minimum {
-        step *= [2.0, 2.5, 2.0][index % 3];
-        index += 1;
-    }
-    step
 }

@@ -57,7 +57,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     if rect.w < LEGEND_WIDTH_MIN {
         series.iter_mut().for_each(|line| line.name.clear());
     }
-    let rules = [Rule::Level(100.0, String::new()), Rule::Moment(now.as_s_f64(), String::new())];
+    let rules = [Rule::Level(100.0), Rule::Moment(now.as_s_f64())];
     let selected = Method::ALL.iter().position(|it| *it == picture.params.method());
     let chart = LineChart { x: &x, y: &y, note: "", series: &series, rules: &rules, selected };
     chart.draw_beside_a_table(scene, rect);

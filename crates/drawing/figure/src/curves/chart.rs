@@ -6,10 +6,10 @@
 //! dashed line marks the present value.
 
 use super::plot::outline;
-use super::scale::Scale;
 use super::text::TOO_LONG;
 use super::{CurvePoint, Curves, Progress, RUNS, Sample, Series, SliderCurve, Unit};
 use i18n::{tr, translate};
+use scene::chart::{Axis, format_short};
 use scene::metrics::{text_width, wrap};
 use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle, targets};
 
@@ -153,7 +153,7 @@ struct Panel<'a> {
     /// The indices of the quantities.
     series: &'a [usize],
     is_stacked: bool,
-    scale: Scale,
+    scale: Axis,
     plot: Rect,
 }
 
@@ -172,8 +172,8 @@ impl<'a> Panel<'a> {
         });
         let values: Vec<f64> = values.collect();
         let scale_for = |ticks_max| match all_series[series[0]].unit.is_percent() {
-            true => Scale::linear(100.0, ticks_max),
-            false => Scale::fitting(&values, ticks_max),
+            true => Axis::linear("", (0.0, 100.0), ticks_max),
+            false => Axis::fitting(&values, ticks_max),
         };
         let mut cursor = Point::new(bounds.x, bounds.y + LINE_HEIGHT / 2.0);
         for &index in series {
@@ -226,7 +226,7 @@ impl<'a> Panel<'a> {
     }
 
     fn y(&self, value: f64) -> f32 {
-        self.plot.bottom() - self.plot.h * self.scale.share(value)
+        self.plot.bottom() - self.plot.h * self.scale.share(value) as f32
     }
 
     fn draw(&self, scene: &mut Scene) {
@@ -235,12 +235,12 @@ impl<'a> Panel<'a> {
             let corner = Point::new(plot.x, plot.bottom());
             scene.line(corner, corner.offset(plot.w, 0.0), AXIS);
         }
-        for tick in &self.scale.ticks {
+        for tick in self.scale.ticks() {
             let at = Point::new(plot.x, self.y(tick.value));
             let style = if tick.value > 0.0 { Style::stroke(Color::Line, 0.75) } else { AXIS };
             scene.line(at, at.offset(plot.w, 0.0), style);
             let label = match tick.value {
-                1e6.. => scene::chart::format_short(tick.value / 1e6) + "M",
+                1e6.. => format_short(tick.value / 1e6) + "M",
                 _ => tick.label.clone(),
             };
             scene.text_middle(at.offset(-6.0, 0.0), label, TEXT.muted().end());

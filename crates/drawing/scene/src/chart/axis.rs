@@ -1,11 +1,10 @@
-//! Chart axes: their scales, ranges and ticks.
+//! Chart axes: their scales, ranges and ticks. Every chart takes its positions from an [`Axis`].
 //!
 //! A *round* step between ticks is 1, 2 or 5 times a power of ten. The plotters library chooses it:
 //! `key_points(BoldPoints(n))` returns at most `n` round positions on an axis. The constructors
 //! accept any range, and repair one that is empty, infinite or too narrow.
 
 use crate::number::fixed;
-use plotters::coord::combinators::{IntoLogRange, LogCoord};
 use plotters::coord::ranged1d::{BoldPoints, Ranged};
 use plotters::coord::types::RangedCoordf64;
 use std::ops::Range;
@@ -29,14 +28,12 @@ pub struct Tick {
     pub label: String,
 }
 
-/// The scale of an axis, as a plotters coordinate type.
+#[derive(Clone, Copy, PartialEq, Eq)]
 enum Scale {
-    /// A linear scale.
-    Linear(RangedCoordf64),
-    /// A logarithmic scale.
-    Log(LogCoord<f64>),
+    Linear,
+    Log,
     /// A categorical scale, with one position for each name.
-    Named(RangedCoordf64),
+    Named,
 }
 
 /// The smallest step between ticks. Labels have at most three decimals.
@@ -51,6 +48,11 @@ const TOLERANCE: f64 = 1e-9;
 const RELATIVE_SPAN_MIN: f64 = 1e-6;
 /// The padding at each end of a logarithmic axis, as a fraction of its length.
 const LOG_PADDING: f64 = 0.03;
+/// The largest ratio of the highest value to the median on a fitted linear axis. Beyond it, half of
+/// the values would lie within a few pixels of zero.
+const SPREAD_MAX: f64 = 50.0;
+/// The factor between the outermost values and the ends of a fitted logarithmic axis.
+const LOG_MARGIN: f64 = 1.5;
 
 impl Axis {
     /// Creates a linear axis whose range is extended to round numbers.
@@ -63,7 +65,7 @@ impl Axis {
         Self::linear_with_ticks(title.into(), (first * step, last * step), ticks(step, first, last))
     }
 
-    /// Creates a linear axis over exactly `range`, for a moving window.
+    /// Creates a linear axis over exactly `range`, such as a moving window.
     #[must_use]
     pub fn window(title: impl Into<String>, range: (f64, f64), ticks_max: usize) -> Self {
         let range = normalize_range(range);
@@ -78,10 +80,27 @@ impl Axis {
         let high = high.max(low * (1.0 + RELATIVE_SPAN_MIN));
         // Pad the range, so that the outermost values are not on its edges.
         let padding = libm::pow(high / low, LOG_PADDING);
-        let (low, high) = (low / padding, high * padding);
+        Self { title: title.into(), ..Self::log_window((low / padding, high * padding), ticks_max) }
+    }
+
+    /// Creates an untitled logarithmic axis over exactly this range, which must be positive.
+    #[must_use]
+    pub fn log_window((low, high): (f64, f64), ticks_max: usize) -> Self {
         let ticks = log_ticks((low, high), ticks_max);
-        let scale = Scale::Log((low..high).log_scale().into());
-        Self { title: title.into(), scale, low, high, ticks }
+        Self { title: String::new(), scale: Scale::Log, low, high, ticks }
+    }
+
+    /// Creates an untitled axis for `values`. It starts at zero, unless a few of them would flatten
+    /// the others and none is zero. It is then logarithmic.
+    #[must_use]
+    pub fn fitting(values: &[f64], ticks_max: usize) -> Self {
+        let largest = values.iter().copied().fold(0.0, f64::max);
+        let smallest = values.iter().copied().fold(largest, f64::min);
+        let flattened = values.iter().filter(|value| **value * SPREAD_MAX < largest).count();
+        if smallest <= 0.0 || 2 * flattened <= values.len() {
+            return Self::linear("", (0.0, largest), ticks_max);
+        }
+        Self::log_window((smallest / LOG_MARGIN, largest * LOG_MARGIN), ticks_max)
     }
 
     /// Creates a categorical axis. The names have the values 0, 1, 2 and so on.
@@ -91,11 +110,11 @@ impl Axis {
         let ticks: Vec<_> =
             names.map(|(index, label)| Tick { value: index as f64, label }).collect();
         let (low, high) = (-0.5, ticks.len().max(1) as f64 - 0.5);
-        Self { title: title.into(), scale: Scale::Named((low..high).into()), low, high, ticks }
+        Self { title: title.into(), scale: Scale::Named, low, high, ticks }
     }
 
     fn linear_with_ticks(title: String, (low, high): (f64, f64), ticks: Vec<Tick>) -> Self {
-        Self { title, scale: Scale::Linear((low..high).into()), low, high, ticks }
+        Self { title, scale: Scale::Linear, low, high, ticks }
     }
 
     /// Moves the ticks to `values`, such as the measured points, if there is room for all of them.
@@ -118,7 +137,13 @@ impl Axis {
     /// Returns true for a categorical axis.
     #[must_use]
     pub fn is_named(&self) -> bool {
-        matches!(self.scale, Scale::Named(_))
+        self.scale == Scale::Named
+    }
+
+    /// Returns true for a logarithmic axis.
+    #[must_use]
+    pub fn is_logarithmic(&self) -> bool {
+        self.scale == Scale::Log
     }
 
     /// Returns the ticks in order.
@@ -133,14 +158,19 @@ impl Axis {
         self.low..self.high
     }
 
-    /// Maps a value to a coordinate within `limits`. A value outside the axis maps to its nearer
-    /// end.
-    pub(super) fn map(&self, value: f64, limits: (i32, i32)) -> i32 {
-        let value = value.max(self.low).min(self.high);
-        match &self.scale {
-            Scale::Linear(scale) | Scale::Named(scale) => scale.map(&value, limits),
-            Scale::Log(scale) => scale.map(&value, limits),
+    /// Returns the position of a value, from 0 to 1. A value outside the axis is at its nearer end.
+    #[must_use]
+    pub fn share(&self, value: f64) -> f64 {
+        let (low, high, value) = (self.low, self.high, value.max(self.low).min(self.high));
+        match self.scale {
+            Scale::Linear | Scale::Named => (value - low) / (high - low),
+            Scale::Log => libm::log(value / low) / libm::log(high / low),
         }
+    }
+
+    /// Maps a value to a plotters coordinate within `limits`.
+    pub(super) fn map(&self, value: f64, limits: (i32, i32)) -> i32 {
+        RangedCoordf64::from(0.0..1.0).map(&self.share(value), limits)
     }
 }
 
@@ -193,52 +223,22 @@ fn ticks(step: f64, first: f64, last: f64) -> Vec<Tick> {
     values.map(|value| Tick { value, label: fixed(thousandths(value), decimals) }).collect()
 }
 
-/// Returns ticks at 1, 2 and 5 times each power of ten, or only at the powers if that gives too
-/// many. Falls back to linear ticks if the range holds fewer than two of these values.
+/// Returns ticks at 1, 2 and 5 times each power of ten, or only at evenly spaced powers if that
+/// gives too many. Falls back to linear ticks if the range holds fewer than two of these values.
 fn log_ticks((low, high): (f64, f64), ticks_max: usize) -> Vec<Tick> {
-    let all = multiples((low, high));
-    let with_digits = |digits: &[u32]| {
-        let round = all.iter().filter(|(digit, _)| digits.contains(digit));
-        let ticks = round.map(|&(_, value)| Tick { value, label: tick_label(value) });
-        ticks.collect::<Vec<_>>()
+    let with_digits = |digits: &[f64]| {
+        let exponents = libm::log10(low).floor() as i32..=libm::log10(high).floor() as i32;
+        let powers = exponents.map(|exponent| libm::pow(10.0, f64::from(exponent)));
+        let round = powers.flat_map(|power| digits.iter().map(move |digit| digit * power));
+        round.filter(|value| (low..=high).contains(value)).collect::<Vec<_>>()
     };
-    let fine = with_digits(&[1, 2, 5]);
-    match fine.len() {
-        ..2 => ticks_within((low, high), ticks_max),
-        count if count > ticks_max => with_digits(&[1]),
-        _ => fine,
-    }
-}
-
-/// Returns the values in the range that are 1 to 9 times a power of ten, each with its leading
-/// digit. They are plotters' key points for a logarithmic axis with unlimited room.
-fn multiples((low, high): (f64, f64)) -> Vec<(u32, f64)> {
-    // `start` and `end` become the powers of ten that enclose the range.
-    let (mut start, mut decades) = (LOG_MIN, 0);
-    while start * 10.0 <= low {
-        start *= 10.0;
-    }
-    let mut end = start;
-    while end < high {
-        (end, decades) = (end * 10.0, decades + 1);
-    }
-    // Plotters starts at the first power of ten in its range, so that range must include the power
-    // below `low`. It yields nine points per decade when asked for 10 to 100 per decade.
-    let axis = LogCoord::from((start * 0.999..high).log_scale());
-    let mut power = start;
-    let mut out = Vec::<(u32, f64)>::new();
-    for value in axis.key_points(BoldPoints(10 * (decades + 1))) {
-        // The value after 9 starts the next decade. Comparing with 9.5 tolerates rounding errors.
-        if value > 9.5 * power {
-            power *= 10.0;
-        }
-        let digit = (value / power).round() as u32;
-        let is_duplicate = out.last().is_some_and(|(last, _)| *last == digit);
-        if !is_duplicate && (low..=high).contains(&value) {
-            out.push((digit, value));
-        }
-    }
-    out
+    let values = match with_digits(&[1.0, 2.0, 5.0]) {
+        fine if fine.len() < 2 => return ticks_within((low, high), ticks_max),
+        fine if fine.len() > ticks_max => with_digits(&[1.0]),
+        fine => fine,
+    };
+    let spaced = values.iter().step_by(values.len().div_ceil(ticks_max + 1).max(1));
+    spaced.map(|&value| Tick { value, label: tick_label(value) }).collect()
 }
 
 /// Formats a round number without unnecessary decimals.
@@ -306,6 +306,14 @@ mod tests {
         assert_eq!(labels(&Axis::log("", (10.0, 5000.0), 5)), ["10", "100", "1000"]);
         assert_eq!(labels(&Axis::log("", (100.0, 150.0), 4)), ["100", "120", "140"]);
         assert_eq!(labels(&Axis::log("", (0.05, 2.0), 9)), ["0.05", "0.1", "0.2", "0.5", "1", "2"]);
+    }
+
+    #[test]
+    fn a_fitted_axis_is_logarithmic_only_if_most_values_would_be_flat() {
+        assert_eq!(labels(&Axis::fitting(&[1.0, 20.0, 37.0], 4)), ["0", "10", "20", "30", "40"]);
+        assert_eq!(labels(&Axis::fitting(&[1.0, 2.0, 900.0], 4)), ["1", "10", "100", "1000"]);
+        assert_eq!(labels(&Axis::fitting(&[1.0, 2.0, 900.0], 1)), ["1", "100"]);
+        assert!(!Axis::fitting(&[0.0, 2.0, 900.0], 4).is_logarithmic());
     }
 
     #[test]

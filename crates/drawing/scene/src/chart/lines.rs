@@ -35,13 +35,13 @@ pub struct LineChart<'a> {
     pub selected: Option<usize>,
 }
 
-/// A labelled reference line across a chart.
-#[derive(Clone, Debug, PartialEq)]
+/// A reference line across a chart.
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Rule {
-    /// A horizontal line at a y value, and its label.
-    Level(f64, String),
-    /// A vertical line at an x value, and its label.
-    Moment(f64, String),
+    /// A horizontal line at a y value.
+    Level(f64),
+    /// A vertical line at an x value.
+    Moment(f64),
 }
 
 /// The margin between the outermost points and the sides of the plot area.
@@ -54,12 +54,6 @@ const TICK_LENGTH: f32 = 5.0;
 const LABEL_WIDTH_MIN: f32 = 18.0;
 /// The gap between the y axis labels and the plot area.
 const Y_LABEL_GAP: f32 = 8.0;
-/// The height that the label of a horizontal reference line needs.
-const RULE_LABEL_HEIGHT: f32 = 14.0;
-/// The gap between a reference line and its label.
-const RULE_LABEL_GAP: f32 = 4.0;
-/// The distance from the top of the plot to the baseline of a vertical reference line's label.
-const RULE_LABEL_BASELINE: f32 = 11.0;
 /// The gap between the legend and the plot.
 const LEGEND_GAP: f32 = 5.0;
 /// The space to the right of the plot, and below the baseline of the x axis title.
@@ -92,7 +86,8 @@ impl LineChart<'_> {
         let rule_values = self.rule_values();
         let plane = self.plane(area, &rule_values);
         self.draw_axes(scene, rect, (area, &plane));
-        self.draw_rules(scene, (area, &plane));
+        let dashed = encode_style(Style::stroke(Color::Ink, 1.25).dashed(), None);
+        plane.mesh(scene, Mesh::ReferenceLines, &mut |backend, line| line.draw(backend, &dashed));
         let placed: Vec<_> =
             (0..self.series.len()).map(|index| self.place_series(area, &plane, index)).collect();
         let hit_points: Vec<_> = placed.iter().flat_map(PlacedSeries::targets).collect();
@@ -199,53 +194,17 @@ impl LineChart<'_> {
         area.inset(INSET, 0.0).w / self.x.ticks().len().max(1) as f32
     }
 
-    /// Returns the reference lines that lie within the axes.
-    fn visible_rules(&self) -> impl Iterator<Item = &Rule> {
-        self.rules.iter().filter(|rule| {
-            let (range, value) = match rule {
-                Rule::Moment(x, _) => (self.x.range(), x),
-                Rule::Level(y, _) => (self.y.range(), y),
-            };
-            (range.start..=range.end).contains(value)
-        })
-    }
-
+    /// Returns the values of the reference lines that lie within the axes.
     fn rule_values(&self) -> RuleValues {
         let mut values = RuleValues::default();
-        for rule in self.visible_rules() {
-            match *rule {
-                Rule::Moment(x, _) => values.x.push(x),
-                Rule::Level(y, _) => values.y.push(y),
-            }
+        for rule in self.rules {
+            let (range, within, value) = match *rule {
+                Rule::Moment(x) => (self.x.range(), &mut values.x, x),
+                Rule::Level(y) => (self.y.range(), &mut values.y, y),
+            };
+            within.extend((range.start..=range.end).contains(&value).then_some(value));
         }
         values
-    }
-
-    /// Draws the reference lines and their labels.
-    fn draw_rules(&self, scene: &mut Scene, (area, plane): (Rect, &Plane<'_>)) {
-        let style = encode_style(Style::stroke(Color::Ink, 1.25).dashed(), None);
-        plane.mesh(scene, Mesh::ReferenceLines, &mut |backend, line| line.draw(backend, &style));
-        for rule in self.visible_rules() {
-            let (Rule::Level(value, label) | Rule::Moment(value, label)) = rule;
-            let label = ellipsize(label, SMALL.font, area.w);
-            if label.is_empty() {
-                continue;
-            }
-            // Only the coordinate on the rule's own axis is used.
-            let Point { x, y } = plane.point(*value, *value);
-            match rule {
-                Rule::Moment(..) => {
-                    let at = Point::new(x + RULE_LABEL_GAP, area.y + RULE_LABEL_BASELINE);
-                    scene.text(at, label, SMALL);
-                }
-                Rule::Level(..) => {
-                    let is_near_top = y < area.y + RULE_LABEL_HEIGHT;
-                    let baseline =
-                        if is_near_top { y + RULE_LABEL_HEIGHT } else { y - RULE_LABEL_GAP };
-                    scene.text(Point::new(area.right(), baseline), label, SMALL.end());
-                }
-            }
-        }
     }
 
     /// Draws the grid lines, the ticks, their labels and the title of the x axis.

@@ -1,6 +1,6 @@
 //! Charts as scene items: line charts with confidence bands, heat maps and legends.
 //!
-//! The plotters library maps values to positions, chooses ticks and draws grids, series and cells.
+//! The plotters library chooses linear ticks, and draws grids, series and cells.
 //! The module `backend` turns its output into scene items. Glyphs, colours, legends and hit regions
 //! come from this crate.
 //!

@@ -123,7 +123,7 @@ fn comparison_chart(width: f32) -> Scene {
         of("QUIC", SeriesStyle::Points, Shape::Square, 1.0),
         of("Mathis", SeriesStyle::Expected, Shape::Circle, 0.95),
     ];
-    let rules = [Rule::Level(300.0, "the link".to_owned()), Rule::Moment(4.0, String::new())];
+    let rules = [Rule::Level(300.0), Rule::Moment(4.0)];
     let bounds = scene.bounds();
     LineChart { x: &x, y: &y, note: "", series: &series, rules: &rules, selected: None }
         .draw(&mut scene, bounds);
@@ -207,8 +207,7 @@ fn a_rule_outside_of_the_axes_is_not_drawn() {
         assert_eq!(scene.validate(), Ok(()));
         count(&scene, |item| matches!(item, Item::Line { .. }))
     };
-    let rule =
-        |value: f64| [Rule::Level(value, "here".to_owned()), Rule::Moment(value, String::new())];
+    let rule = |value: f64| [Rule::Level(value), Rule::Moment(value)];
     assert_eq!(lines(&rule(5.0)), lines(&[]) + 2);
     assert_eq!(lines(&rule(11.0)), lines(&[]));
 }

@@ -50,7 +50,7 @@ fn a_line_chart() {
             .to_vec(),
     };
     let measured = Series { name: "measured".to_owned(), ..Series::points(samples.to_vec()) };
-    let rules = [Rule::Level(500.0, "half a second".to_owned())];
+    let rules = [Rule::Level(500.0)];
     let mut scene = Scene::default();
     scene.clear(640.0, 320.0);
     let note = "mean with its 95 % confidence interval";
