@@ -4,7 +4,7 @@ import { goalMistakes, limitIn, shortfalls } from "../js/element/goal.js";
 
 /** @type {any[]} */
 const SPECS = [
-  { id: "cache", kind: "duration", max: 6e7 },
+  { id: "cache", label: "Cache lifetime", kind: "duration", max: 6e7 },
   { id: "behind", kind: "duration", max: 6e7 },
   { id: "w", kind: "count", max: 9 },
   { id: "mode", kind: "choice" },
@@ -34,6 +34,11 @@ test("two limits ask for an exact total", () => {
   assert.deepEqual(shortfalls(figureWith(1e6, 3e6), goal), []);
   assert.deepEqual(shortfalls(figureWith(1e6, 2.5e6), goal), ["Not yet: the total is 500ms too low."]);
   assert.deepEqual(shortfalls(figureWith(2e6, 3e6), goal), ["Not yet: the total is 1s too high."]);
+});
+
+test("a limit on one slider names that slider, and no total", () => {
+  assert.deepEqual(shortfalls(figureWith(3e6), "cache<=2s"), ['Not yet: "Cache lifetime" is 1s too high.']);
+  assert.deepEqual(shortfalls(figureWith(1e6), "cache>=2s"), ['Not yet: "Cache lifetime" is 1s too low.']);
 });
 
 test("an invalid condition is never met, and its message offers both relations", () => {

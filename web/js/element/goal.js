@@ -57,7 +57,12 @@ export function shortfalls(figure, goal) {
     if (sum) {
       const excess = sum.indexes.reduce((total, at) => total + values[at].raw, 0) - sum.limit;
       if (sum.isLower ? excess >= 0 : excess <= 0) return [];
-      const amount = writeAmount(figure.entry.specs[sum.indexes[0]], Math.abs(excess));
+      const spec = figure.entry.specs[sum.indexes[0]];
+      const [name, amount] = [spec.label, writeAmount(spec, Math.abs(excess))];
+      if (sum.indexes.length === 1)
+        return sum.isLower
+          ? tr('Not yet: "{name}" is {amount} too low.', { name, amount })
+          : tr('Not yet: "{name}" is {amount} too high.', { name, amount });
       return sum.isLower
         ? tr("Not yet: the total is {amount} too low.", { amount })
         : tr("Not yet: the total is {amount} too high.", { amount });
