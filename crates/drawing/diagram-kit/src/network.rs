@@ -16,14 +16,16 @@
 
 mod actors;
 mod links;
+mod losses;
 mod messages;
 mod partitions;
 mod route;
 
 pub use actors::{Actor, Body, ClientBody, LEADER_GAP, NodeBody};
 pub use links::one_way_link;
-pub use messages::{Role, Transit, loss_label};
-pub use route::Route;
+pub use losses::{draw_loss, loss_label, travelled_share};
+pub use messages::{Role, Transit};
+pub use route::{Route, lane};
 
 use self::partitions::Boundary;
 use crate::cast::{Line, Status, Value};

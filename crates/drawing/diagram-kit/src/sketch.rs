@@ -18,7 +18,6 @@ mod log_row;
 mod messages;
 mod notes;
 mod replay;
-mod route;
 mod sequence;
 mod space;
 mod visibility;

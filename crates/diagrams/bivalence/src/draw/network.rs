@@ -11,7 +11,8 @@ use crate::params::{CoinRule, Protocol};
 use crate::tally::{Tally, digit};
 use crate::target::BivalenceTarget;
 use crate::text;
-use diagram_kit::cast::{self, Fill, Line, MESSAGE_RADIUS, Node, Side, Status, Value, aside};
+use diagram_kit::cast::{self, Fill, Line, MESSAGE_RADIUS, Node, Side, Status, Value};
+use diagram_kit::network::lane;
 use i18n::tr;
 use machine::NodeId;
 use scene::metrics::text_width;
@@ -49,11 +50,10 @@ impl Triangle {
 
     /// Returns the way of a token's centre. Each direction of a link has its own side.
     fn lane(&self, from: NodeId, to: NodeId) -> Line {
-        let link @ (start, end) = (self.centres[from.index()], self.centres[to.index()]);
+        let link = (self.centres[from.index()], self.centres[to.index()]);
         let reach = |node| if node == DEALER { DEALER_RADIUS } else { self.radius } + 5.0;
         let side = if from.max(to) == DEALER { 0.0 } else { MESSAGE_RADIUS + 1.0 };
-        let beside = |at| aside(at, link, side);
-        (beside(start.toward(end, reach(from))), beside(end.toward(start, reach(to))))
+        lane(link, (reach(from), reach(to)), side)
     }
 
     /// Returns the room for the tally of a process.

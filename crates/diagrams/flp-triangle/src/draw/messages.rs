@@ -12,6 +12,7 @@ use crate::traffic::{Flight, HELD_PERCENT};
 use diagram_kit::agreement::{ObservableConsensus as _, SketchedConsensus as _, actor};
 use diagram_kit::cast::{self, Fill, Line, MESSAGE_RADIUS, Message, Value, aside, progress};
 use diagram_kit::lanes::LOST;
+use diagram_kit::network::{Route, draw_loss, lane, travelled_share};
 use figure::RunTarget;
 use i18n::tr;
 use protocols::consensus::ben_or::round_and_phase;
@@ -19,9 +20,8 @@ use scene::label::{extent, is_free, try_fit};
 use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use sim::LossReason;
 
-/// The share of a link at which a message is held back, and at which it is lost.
+/// The share of a link at which a message is held back.
 const HELD_SHARE: f32 = HELD_PERCENT as f32 / 100.0;
-const LOST_SHARE: f32 = 0.45;
 const NOTE: TextStyle = TextStyle::new(13.0).bold().middle().color(Color::Red);
 
 /// A word, and the place of the object that it names.
@@ -30,24 +30,15 @@ type Note = (&'static str, Point);
 impl Ring {
     /// Returns the path of a message. A crashed receiver loses a message only on arrival.
     fn path(&self, flight: &Flight, loss: Option<LossReason>) -> Line {
-        let link @ (from, to) =
-            (self.centres[flight.from.index()], self.centres[flight.to.index()]);
+        let link = (self.centres[flight.from.index()], self.centres[flight.to.index()]);
         // The messages of A, which the adversary holds, take the inner sides.
         let side = match (self.centres.len(), flight.from.0, flight.to.0) {
             (3, 0, 2) | (3, 2, 0) => MESSAGE_RADIUS + 1.0,
             (3, ..) => -MESSAGE_RADIUS - 1.0,
             _ => 0.0,
         };
-        let [start, end] = [from.toward(to, self.radius), to.toward(from, self.radius)]
-            .map(|at| aside(at, link, side));
-        (
-            start,
-            if loss.is_some_and(|it| it != LossReason::Down) {
-                start.lerp(end, LOST_SHARE)
-            } else {
-                end
-            },
-        )
+        let (start, end) = lane(link, (self.radius, self.radius), side);
+        (start, start.lerp(end, travelled_share(loss)))
     }
 
     /// Writes a note beside a point, preferably towards the middle, where it covers no object.
@@ -160,20 +151,21 @@ fn draw_losses(
             (it.from, it.to) == (flight.from, flight.to) && !Protocol::is_heartbeat(&it.msg)
         });
         let is_recent = picture.now() < *at + if is_link_busy { latency / 4 } else { latency };
-        let rect = if *reason == LossReason::Random && (is_recent || is_over && note.is_none()) {
+        let token = if *reason == LossReason::Random && (is_recent || is_over && note.is_none()) {
             if note.is_none() || scene.beat.actors == [flight.from, flight.to].map(actor) {
                 note = Some((tr!("message" => "lost"), path.1));
             }
-            message.draw_lost(scene, path)
+            Some(message.value)
         } else if *reason == LossReason::Random
             && tokens.iter().any(|it| it.distance(path.1) < MESSAGE_RADIUS)
         {
             // The cross would make the passing message look lost.
             continue;
         } else {
-            cast::cross(scene, path.1)
+            None
         };
-        scene.add_hit(Hit::pointer_only(message.target, tr!("lost message"), rect).symbol(LOST));
+        let hit = draw_loss(scene, Route::straight(path), (flight.id.0, *reason), token);
+        scene.add_hit(hit);
     }
     note
 }

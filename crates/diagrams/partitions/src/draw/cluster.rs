@@ -4,6 +4,7 @@ use super::{Picture, messages, status_symbol};
 use crate::ground_truth::LinkState;
 use crate::text;
 use diagram_kit::cast::{Node, Side, Status, Value, node_body};
+use diagram_kit::network::lane;
 use diagram_kit::parts::label::first_fit;
 use diagram_kit::parts::text::list;
 use figure::{RunTarget, ServerPair};
@@ -53,14 +54,9 @@ impl ClusterView<'_> {
 
     /// Returns the end points of one direction of a link, offset from the opposite direction.
     fn ends(&self, (from, to): (NodeId, NodeId)) -> (Point, Point) {
-        let (a, b) = (self.position(from), self.position(to));
-        let length = a.distance(b).max(1.0);
-        // The offset is perpendicular to the link, so it flips with the direction.
-        let (dx, dy) =
-            ((b.y - a.y) / length * DIRECTION_OFFSET, (a.x - b.x) / length * DIRECTION_OFFSET);
-        let (a, b) = (a.offset(dx, dy), b.offset(dx, dy));
         let (tail_gap, head_gap) = (2.0, 4.0);
-        (a.toward(b, self.ring.radius + tail_gap), b.toward(a, self.ring.radius + head_gap))
+        let gaps = (self.ring.radius + tail_gap, self.ring.radius + head_gap);
+        lane((self.position(from), self.position(to)), gaps, -DIRECTION_OFFSET)
     }
 
     fn draw_links(&self, scene: &mut Scene) {

@@ -1,5 +1,6 @@
 //! Draws the links, and finds the point on a link at which its messages are lost.
 
+use super::losses::{LOSS_SHARE, travelled_share};
 use super::messages::{Role, Transit};
 use super::{Body, Painter, Route};
 use crate::cast::{self, Line};
@@ -10,10 +11,6 @@ use machine::NodeId;
 use scene::{Color, HAIRLINE, Hit, Rect, Scene, Style, Target};
 use sim::LossReason;
 
-/// The share of its link after which a message is lost, unless a boundary stops it.
-const LOSS_SHARE: f32 = 0.55;
-/// The same for a message that reaches a crashed receiver.
-const RECEIVER_SHARE: f32 = 0.9;
 /// The largest number of links across a partition that are drawn although they have lost nothing.
 const CUT_LINKS_MAX: usize = 2;
 /// The largest number of failed links that are added to those of the diagram.
@@ -79,7 +76,7 @@ impl Painter<'_> {
         let Some(reason) = message.loss else { return Some(route) };
         let (ends @ (from, to), is_blocked) = (message.ends, self.network.is_blocked);
         let share = match reason {
-            LossReason::Down => RECEIVER_SHARE,
+            LossReason::Down => travelled_share(Some(reason)),
             LossReason::Random
             | LossReason::Cut
             | LossReason::Dropped

@@ -1,8 +1,7 @@
 //! Chooses and draws the messages in flight, and the losses that still describe the present.
 
-use super::{Painter, Route};
+use super::{Painter, Route, draw_loss};
 use crate::cast::{self, Fill, Message, Value};
-use crate::lanes::LOST;
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -78,19 +77,6 @@ impl Transit {
     }
 }
 
-/// Returns the name of the cross at which a message ends. Only a random loss is called lost.
-#[must_use]
-pub fn loss_label(reason: LossReason) -> &'static str {
-    match reason {
-        LossReason::Random => tr!("message lost"),
-        LossReason::Cut => tr!("message blocked: its link was cut"),
-        LossReason::Down => tr!("message not received: its receiver was down"),
-        LossReason::Dropped => tr!("message dropped"),
-        LossReason::Full => tr!("message dropped: too many messages were waiting"),
-        LossReason::Queue => tr!("message dropped: the link's queue was full"),
-    }
-}
-
 impl<'a> Painter<'a> {
     /// Returns true if a lost message still describes the present.
     fn is_current(&self, loss: &Transit, role: Role) -> bool {
@@ -105,8 +91,9 @@ impl<'a> Painter<'a> {
                 (Role::Routine, true) => false,
                 (Role::Watched | Role::Marked, true) => !self.has_own_cross(loss.ends),
                 (Role::Marked, false) => true,
-                (Role::Followed, _) => !later
-                    .any(|it| it.role == Role::Followed && it.loss.is_none() && it.sent <= network.now),
+                (Role::Followed, _) => !later.any(|it| {
+                    it.role == Role::Followed && it.loss.is_none() && it.sent <= network.now
+                }),
                 (_, false) => {
                     network.now <= loss.ended + loss.ended.saturating_sub(loss.sent) * LINGERING
                         && !later.any(|it| it.loss.is_none() && it.ended <= network.now)
@@ -117,8 +104,9 @@ impl<'a> Painter<'a> {
     /// Returns the losses to draw, the most important first. No two are at the same place.
     pub(super) fn losses(&self, scene: &Scene) -> Vec<&'a Transit> {
         let network = self.network;
-        let is_recent =
-            |it: &&Transit| it.loss.is_some() && (network.changed_at..=network.now).contains(&it.ended);
+        let is_recent = |it: &&Transit| {
+            it.loss.is_some() && (network.changed_at..=network.now).contains(&it.ended)
+        };
         let mut lost: Vec<_> = network
             .messages
             .iter()
@@ -144,7 +132,6 @@ impl<'a> Painter<'a> {
         for (index, loss) in losses.iter().enumerate() {
             let (Some(path), Some(reason)) = (self.path(loss), loss.loss) else { continue };
             let Some(path) = clear_of_texts(scene, path, reason) else { continue };
-            let target = RunTarget::Message(loss.id);
             if loss.role != Role::Marked {
                 path.draw_lost_way(scene);
             }
@@ -155,15 +142,10 @@ impl<'a> Painter<'a> {
                 let width = 2.0 * cast::half_width(it);
                 width <= 2.0 * cast::MESSAGE_RADIUS || path.share_of(width + CROSS_REACH) <= 1.0
             };
-            let rect = if let Some(value) =
-                has_token.then(|| (self.network.token)(loss.id)).filter(fits)
-            {
-                path.draw_lost(scene, &Message { target: target.into(), value })
-            } else {
-                cast::cross(scene, path.point(1.0))
-            };
+            let token = has_token.then(|| (self.network.token)(loss.id)).filter(fits);
+            let hit = draw_loss(scene, path, (loss.id, reason), token);
             if self.network.is_main_run {
-                scene.add_hit(Hit::pointer_only(target, loss_label(reason), rect).symbol(LOST));
+                scene.add_hit(hit);
             }
         }
     }

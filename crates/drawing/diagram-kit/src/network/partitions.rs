@@ -14,6 +14,16 @@ const HALF_WIDTH: f32 = 7.0;
 const CROSS_DISTANCE: f32 = 13.0;
 /// The height that the label takes from a vertical boundary.
 const LABEL_HEIGHT: f32 = 19.0;
+/// The distance between the edge of the area and the label of a horizontal boundary.
+const LABEL_MARGIN: f32 = 1.0;
+
+/// A node's place along one axis.
+#[derive(Clone, Copy)]
+struct NodeSpan {
+    id: NodeId,
+    center: f32,
+    radius: f32,
+}
 
 /// A boundary, from its top or its left end.
 pub(super) struct Boundary {
@@ -57,25 +67,32 @@ fn find_along(
     coordinate: &dyn Fn(Point) -> f32,
     line_at: &dyn Fn(f32) -> Line,
 ) -> Vec<Boundary> {
-    let mut nodes: Vec<(NodeId, f32, f32)> =
-        network.nodes().map(|(actor, node)| (actor.id, coordinate(node.at), node.radius)).collect();
-    machine::sort_by_key(&mut nodes, |(_, position, _)| *position as i32);
+    let spans = network.nodes().map(|(actor, node)| NodeSpan {
+        id: actor.id,
+        center: coordinate(node.at),
+        radius: node.radius,
+    });
+    let mut nodes: Vec<NodeSpan> = spans.collect();
+    machine::sort_by_key(&mut nodes, |node| node.center as i32);
     let boundary = |count: usize| {
         let (first, second) = nodes.split_at(count);
-        let ((_, before, radius), (_, after, other_radius)) = (first[count - 1], second[0]);
-        let is_cut = |senders: &[(NodeId, f32, f32)], receivers: &[(NodeId, f32, f32)]| {
-            senders.iter().all(|from| receivers.iter().all(|to| (network.is_blocked)(from.0, to.0)))
+        let (before, after) = (first[count - 1], second[0]);
+        let is_cut = |senders: &[NodeSpan], receivers: &[NodeSpan]| {
+            senders
+                .iter()
+                .all(|from| receivers.iter().all(|to| (network.is_blocked)(from.id, to.id)))
         };
         let directions = [is_cut(first, second), is_cut(second, first)];
-        let has_gap = after - before >= radius + other_radius + HALF_WIDTH;
+        let has_gap = after.center - before.center >= before.radius + after.radius + HALF_WIDTH;
         (has_gap && directions.contains(&true)).then(|| {
             // A client between the sides stays on the side of its node, if that leaves a gap.
             let start = client_spans(network, first, coordinate).map(|(_, end)| end);
-            let start = start.fold(before + radius, f32::max) + HALF_WIDTH;
+            let start = start.fold(before.center + before.radius, f32::max) + HALF_WIDTH;
             let end = client_spans(network, second, coordinate).map(|(start, _)| start);
-            let end = end.fold(after - other_radius, f32::min) - HALF_WIDTH;
-            let position = if start <= end { start.midpoint(end) } else { before.midpoint(after) };
-            Boundary { line: line_at(position), is_two_way: directions == [true; 2] }
+            let end = end.fold(after.center - after.radius, f32::min) - HALF_WIDTH;
+            let (start, end) =
+                if start <= end { (start, end) } else { (before.center, after.center) };
+            Boundary { line: line_at(start.midpoint(end)), is_two_way: directions == [true; 2] }
         })
     };
     (1..nodes.len()).filter_map(boundary).collect()
@@ -84,12 +101,12 @@ fn find_along(
 /// Returns the start and the end, along one axis, of each client that has a link to one of `nodes`.
 fn client_spans(
     network: &Network<'_>,
-    nodes: &[(NodeId, f32, f32)],
+    nodes: &[NodeSpan],
     coordinate: &dyn Fn(Point) -> f32,
 ) -> impl Iterator<Item = (f32, f32)> {
     network.actors.iter().filter_map(move |actor| {
         let super::Body::Client(super::ClientBody { room, .. }) = actor.body else { return None };
-        let is_linked = |&(node, ..): &(NodeId, f32, f32)| {
+        let is_linked = |&NodeSpan { id: node, .. }: &NodeSpan| {
             network.links.contains(&(actor.id, node)) || network.links.contains(&(node, actor.id))
         };
         let corners = [Point::new(room.x, room.y), Point::new(room.right(), room.bottom())];
@@ -118,7 +135,13 @@ impl Painter<'_> {
                     }
                 } else {
                     let width = extent(start, name, style).w;
-                    try_fit(scene, area, start.offset(width / 2.0 + 1.0, 0.0), &[name], style);
+                    try_fit(
+                        scene,
+                        area,
+                        start.offset(width / 2.0 + LABEL_MARGIN, 0.0),
+                        &[name],
+                        style,
+                    );
                     start.x += width + HALF_WIDTH;
                 }
             }

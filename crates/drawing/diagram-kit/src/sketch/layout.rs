@@ -4,6 +4,7 @@
 //! where the row had them. Each client is at the edge that is nearer to its own node.
 
 use super::log_row::BOX_HEIGHT;
+use crate::network::Route;
 use figure::sketch::Sketch;
 use scene::{Point, Rect};
 
@@ -23,6 +24,8 @@ const RADIUS_MIN: f32 = 11.0;
 const NARROW_WIDTH: f32 = 440.0;
 /// The smallest width for the texts of a client.
 const CLIENT_WIDTH_MIN: f32 = 78.0;
+/// The distance between a link and a node that it passes, which has room for a message.
+const CLEARANCE: f32 = 11.0;
 
 /// The place of one node or client.
 pub struct Place {
@@ -184,6 +187,24 @@ impl<'a> Layout<'a> {
         let (servers, clients) = places.split_at_mut(nodes);
         servers.iter_mut().for_each(|it| it.widen_room(clients, area));
         Self { sketch, area, places, log_height }
+    }
+
+    /// Returns the route between two actors. It is straight, unless a client's link has to bend
+    /// around another node. Both directions take the same path.
+    pub fn route(&self, from: usize, to: usize) -> Route {
+        let (line, nodes) = (self.link(from, to), &self.places[..self.sketch.node_count()]);
+        if from.max(to) < nodes.len() {
+            return Route::straight(line);
+        }
+        let is_clear = |at: Point| {
+            let mut others = nodes.iter().enumerate().filter(|(index, _)| *index != from.min(to));
+            self.area.contains(at)
+                && others.all(|(_, it)| it.center.distance(at) >= it.radius + CLEARANCE)
+        };
+        let downwards = 8.0_f32.copysign(line.1.x - line.0.x);
+        let bends = (0..10_u8).map(|step| f32::from(step) * downwards).flat_map(|by| [by, -by]);
+        let mut routes = bends.map(|bend| Route::bent(line, bend));
+        routes.find(|route| route.points(12.0).all(is_clear)).unwrap_or(Route::straight(line))
     }
 
     /// Returns the ends of the link between two actors, on their outlines.

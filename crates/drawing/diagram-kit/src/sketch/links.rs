@@ -1,10 +1,10 @@
 //! Draws a sketch's links, and the zigzag *barriers* that cut them.
 
 use super::layout::Layout;
-use super::route::Route;
 use super::space::Space;
 use super::visibility::Shown;
 use crate::cast::{self, Line};
+use crate::network::Route;
 use crate::target::ClusterTarget;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
@@ -53,13 +53,13 @@ impl<'a> Links<'a> {
                 Some(home) if home == a || cuts.iter().copied().any(joins) => true,
                 Some(_) => continue,
             };
-            let route = Route::new(layout, a, b);
+            let route = layout.route(a, b);
             routes.push(((a, b), route, if is_faint { LINK.alpha(90) } else { LINK }));
             if cuts.iter().copied().any(joins) && (walls.is_none() || b >= nodes) {
                 let reach = if nodes == 2 { layout.places[a].radius + 4.0 } else { 13.0 };
                 // The links between opposite nodes all cross in the middle of the ring.
                 let share = if nodes > 2 && b < nodes && 2 * (b - a) == nodes { 0.3 } else { 0.5 };
-                let along = route.length() * share;
+                let along = route.span() * share;
                 barriers.push([-reach, reach].map(|by| route.at(along, by)).into());
             }
         }
@@ -75,7 +75,7 @@ impl<'a> Links<'a> {
 
     /// Returns the space of a picture with these links and some texts.
     pub fn space(&self, texts: Vec<Rect>) -> Space<'a> {
-        let links = self.routes.iter().map(|(_, route, _)| route.line).collect();
+        let links = self.routes.iter().map(|(_, route, _)| route.ends).collect();
         let barriers = self.barriers.clone();
         let objects =
             self.arrows().map(|(from, tip)| Rect::around(tip.toward(from, 4.0), 7.0, 7.0));
@@ -86,7 +86,7 @@ impl<'a> Links<'a> {
     pub fn draw(&self, scene: &mut Scene, texts: &[Rect]) {
         let actors = &self.layout.sketch.actors;
         for &((a, b), route, style) in &self.routes {
-            let line @ (from, to) = route.line;
+            let line @ (from, to) = route.ends;
             draw_around(scene, route, texts, style);
             if actors[b].home.is_none() {
                 let target = RunTarget::Link(ServerPair(NodeId(a as u8), NodeId(b as u8)));
@@ -112,7 +112,7 @@ fn draw_around(scene: &mut Scene, route: Route, texts: &[Rect], style: Style) {
     let points: Vec<Point> = route.points(3.0).collect();
     for part in points.split(|at| texts.iter().any(|text| text.inset(-2.0, 0.0).contains(*at))) {
         match part {
-            [first, .., last] if route.bend == 0.0 => scene.line(*first, *last, style),
+            [first, .., last] if route.is_straight() => scene.line(*first, *last, style),
             [_, _, ..] => scene.path().polyline(part.iter().copied()).draw(style),
             _ => {}
         }

@@ -3,10 +3,10 @@
 use super::LABEL;
 use super::actors::draw_disc;
 use super::links::crossing;
-use super::route::Route;
 use super::space::{FAR, NEAR, Space};
 use super::visibility::Shown;
 use crate::cast::{self, MESSAGE_RADIUS as RADIUS};
+use crate::network::Route;
 use crate::target::SketchTarget;
 use figure::sketch::{Ending, Fill, Message, Sketch};
 use i18n::tr;
@@ -51,16 +51,16 @@ struct Placed<'a> {
 impl<'a> Placed<'a> {
     /// Places a message without regard to the others.
     fn new(space: &Space, Shown { message, slot }: Shown<'a>, now: Time) -> Self {
-        let route = Route::new(space.layout, message.from, message.to);
+        let route = space.layout.route(message.from, message.to);
         let half = cast::half_width(&message.value);
-        let (length, start) = (route.length(), (half + 1.0).min(route.length() / 2.0));
+        let (length, start) = (route.span(), (half + 1.0).min(route.span() / 2.0));
         let end = start.max(match message.ending {
             Ending::Delivered | Ending::Ignored => length - start,
             Ending::Undeliverable => length - start - CROSS_ROOM + 6.0,
             Ending::Lost(_) => {
-                let shares = space.barriers.iter().filter_map(|it| crossing(route.line, *it));
+                let shares = space.barriers.iter().filter_map(|it| crossing(route.ends, *it));
                 // The barrier of a bent route is in its middle, where the straight line misses it.
-                let share = if route.bend == 0.0 { 0.6 } else { 0.5 };
+                let share = if route.is_straight() { 0.6 } else { 0.5 };
                 length * shares.reduce(f32::min).unwrap_or(share) - half - CROSS_ROOM
             }
         });
@@ -89,7 +89,7 @@ impl<'a> Placed<'a> {
         let search = |(dx, dy): (f32, f32), steps: u8| {
             let distances = (0..=steps).map(|step| 4.0 * f32::from(step));
             distances.flat_map(|by| shifts.map(|(x, y)| (x * by, y * by))).find_map(|(x, y)| {
-                let position = ((along + x).max(0.0).min(self.route.length()), right + y);
+                let position = ((along + x).max(0.0).min(self.route.span()), right + y);
                 let body = Rect::around(self.route.at(position.0, position.1), dx, dy);
                 let moved = Self { position, body, ..self };
                 let is_clear = |cross| space.texts.iter().all(|it| it.distance(cross) > 4.0);

@@ -62,7 +62,7 @@ fn losses_and_crashes_stay_marked_at_the_result() {
     let mut figure = run("flp-triangle?len=800ms&loss=25%");
     for size in SIZES {
         let hits = draw(&mut figure, 0, size).hits;
-        assert_eq!(hits.iter().filter(|it| it.label == "lost message").count(), 4);
+        assert_eq!(hits.iter().filter(|it| it.label == "message lost").count(), 4);
     }
     let texts = main_texts(&mut run("flp-triangle?async=off&who=none&ev=xC@0.01,rC@0.05"));
     assert!(texts.iter().any(|it| it == "was down"), "{texts:?}");
@@ -99,7 +99,7 @@ fn a_lost_report_explains_the_fallback_and_keeps_its_cross() {
     let crosses = [14, 16, 105, 130].map(|ms| {
         figure.seek(Time::ms(ms));
         let hits = draw(&mut figure, 0, (902.0, 460.0)).hits;
-        hits.iter().filter(|it| it.label == "lost message").count()
+        hits.iter().filter(|it| it.label == "message lost").count()
     });
     assert_eq!(crosses, [0, 1, 4, 4]);
 }

@@ -8,14 +8,14 @@ use super::links::add_hit;
 use crate::competition;
 use crate::draw::{Picture, glyph};
 use crate::protocol::Msg;
-use diagram_kit::cast::{self, progress};
-use diagram_kit::lanes::{HAIRLINE, LOST};
-use figure::RunTarget;
+use diagram_kit::cast::progress;
+use diagram_kit::lanes::HAIRLINE;
+use diagram_kit::network::{Route, draw_loss, travelled_share};
 use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::consensus::paxos::Message;
-use scene::{Color, Hit, Point, Rect, Scene, Style};
+use scene::{Color, Point, Rect, Scene, Style};
 use sim::LossReason;
 
 /// The number of tracks, the distance between them, and the height that they need.
@@ -46,7 +46,7 @@ pub fn draw(picture: &Picture<'_>, layout: &Layout, scene: &mut Scene) {
         let y = if track < TRACKS { top + (TRACKS - track) as f32 * PITCH - 8.0 } else { top };
         let (from, to) = (point(flight.from, y), point(flight.to, y));
         let share = progress(flight.sent, flight.apparent_due(now), now);
-        let at = from.lerp(to, if flight.loss.is_some() { share / 2.0 } else { share });
+        let at = from.lerp(to, share * travelled_share(flight.loss));
         if track < TRACKS {
             scene.line(from, to.toward(from, 4.0), Style::stroke(Color::Ink, 1.5));
             scene.arrow_head(from, to, 5.0, Style::fill(Color::Ink));
@@ -67,8 +67,8 @@ pub fn draw(picture: &Picture<'_>, layout: &Layout, scene: &mut Scene) {
     for (_, reason, message) in picture.report().marked_losses() {
         let (from, to) = (point(message.from, top), point(message.to, top));
         let at = if *reason == LossReason::Down { to } else { to.toward(from, 14.0) };
-        let (target, rect) = (RunTarget::Message(message.id.0), cast::cross(scene, at));
-        scene.add_hit(Hit::pointer_only(target, tr!("lost message"), rect).symbol(LOST));
+        let hit = draw_loss(scene, Route::straight((from, at)), (message.id.0, *reason), None);
+        scene.add_hit(hit);
     }
     draw_cuts(picture, layout, scene);
 }

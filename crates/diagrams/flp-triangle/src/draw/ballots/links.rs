@@ -8,17 +8,17 @@ use crate::draw::{LATE, MESSAGE, Picture, glyph};
 use crate::protocol::Msg;
 use crate::traffic::HELD_PERCENT;
 use diagram_kit::cast::{self, progress};
-use diagram_kit::lanes::{HAIRLINE, LOST};
+use diagram_kit::lanes::HAIRLINE;
+use diagram_kit::network::{Route, draw_loss, travelled_share};
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::consensus::paxos::Message;
 use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, metrics};
-use sim::{InFlightMessage, LossReason};
+use sim::InFlightMessage;
 
-/// The share of a track at which a message is held back, and at which it is lost.
+/// The share of a track at which a message is held back.
 const HELD_SHARE: f32 = HELD_PERCENT as f32 / 100.0;
-const LOST_SHARE: f32 = 0.5;
 /// The distance between a track and the note that belongs to its message.
 const NOTE_DISTANCE: f32 = 19.0;
 const TEXT: TextStyle = TextStyle::new(13.0).middle();
@@ -73,9 +73,9 @@ pub fn draw(picture: &Picture<'_>, layout: &Layout, scene: &mut Scene) {
     labelled.iter().for_each(|(_, flight)| draw_message(picture, layout, flight, scene));
     for (_, reason, message) in picture.report().marked_losses() {
         let (from, to) = layout.track(message.from, message.to);
-        let at = if *reason == LossReason::Down { to } else { from.lerp(to, LOST_SHARE) };
-        let (target, rect) = (RunTarget::Message(message.id.0), cast::cross(scene, at));
-        scene.add_hit(Hit::pointer_only(target, tr!("lost message"), rect).symbol(LOST));
+        let at = from.lerp(to, travelled_share(Some(*reason)));
+        let hit = draw_loss(scene, Route::straight((from, at)), (message.id.0, *reason), None);
+        scene.add_hit(hit);
     }
 }
 
@@ -83,7 +83,7 @@ pub fn draw(picture: &Picture<'_>, layout: &Layout, scene: &mut Scene) {
 fn share(picture: &Picture<'_>, flight: &InFlightMessage<Msg>, waits: bool) -> f32 {
     let (now, latency) = (picture.now(), picture.params.latency);
     if !waits {
-        return progress(flight.sent, flight.due, now) * flight.loss.map_or(1.0, |_| LOST_SHARE);
+        return progress(flight.sent, flight.due, now) * travelled_share(flight.loss);
     }
     let release = flight.due - latency;
     let before = progress(flight.sent, flight.sent + latency, now).min(HELD_SHARE);
