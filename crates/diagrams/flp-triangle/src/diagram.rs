@@ -225,9 +225,7 @@ impl Account for Query<'_> {
 
     fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
         figure::linking::SCENARIOS.require();
-        let at = self.at;
-        let names = Triangle::notation(at.params);
-        at.run.replay(&mut diagram_kit::agreement::Tracer { narrator: narrator(at), names, each });
+        narrator(self.at).trace(each);
     }
 }
 

@@ -65,7 +65,7 @@ impl Picture<'_> {
         self.run.playhead().now()
     }
 
-    fn record(&self) -> &Record {
+    fn record(&self) -> &Record<Msg> {
         &self.run.record().record
     }
 

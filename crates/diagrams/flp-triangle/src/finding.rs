@@ -79,7 +79,7 @@ pub fn stalled_since(report: &ReportInput<'_>, now: Time) -> Option<Time> {
         || record.running(now).iter().any(has_timeout);
     // A timeout can still lead to a decision after the last message.
     let horizon = if witness == Witness::Timeouts { Time::MAX } else { now };
-    let last_event = record.events_until(horizon).last().map_or(Time::ZERO, |event| event.at);
+    let last_event = record.state_changes(horizon).next_back().map_or(Time::ZERO, |event| event.at);
     let since = record.silent_since()?.max(last_event).max(Time::us(1));
     (!has_timers && since <= now && !record.undecided(now).is_empty()).then_some(since)
 }

@@ -8,7 +8,7 @@ use super::protocol::Protocol;
 use super::report::ReportInput;
 use super::text;
 use diagram_kit::agreement::notation::bit;
-use diagram_kit::agreement::{DECIDED, Record, SketchedConsensus as _};
+use diagram_kit::agreement::{DECIDED, SketchedConsensus as _, headline_without_survivors};
 use diagram_kit::parts::text::{paragraph, series};
 use figure::names::node::marked;
 use figure::run::Run as _;
@@ -38,7 +38,7 @@ impl<'a> ManualOutcome<'a> {
         match (safety.violation(), progress, value) {
             (Some((verdict, _)), ..) => verdict.explanation.clone(),
             (_, Progress::Idle, _) => tr!("No process has proposed a value.").to_owned(),
-            (_, Progress::AllCrashed, _) => Record::headline_without_survivors().sentence,
+            (_, Progress::AllCrashed, _) => headline_without_survivors().sentence,
             (_, Progress::Decided(_), Some(value)) => {
                 tr!("Every running process has decided {value}.", value = bit(*value))
             }

@@ -8,14 +8,11 @@ use super::report::ReportInput;
 use super::traffic::Flight;
 use super::{competition, text};
 use diagram_kit::agreement::notation::bit;
-use diagram_kit::agreement::{
-    EventKind, FirstMessage, MessageEvent, MessageEventKind, ObservableConsensus as _,
-    SketchedConsensus as _, actor,
-};
+use diagram_kit::agreement::{EventKind, ObservableConsensus as _, SketchedConsensus as _, actor};
 use diagram_kit::parts::text::paragraph;
 use figure::names::node::marked;
 use figure::run::Run as _;
-use figure::{Cue, CueKind, Fact, FactKind, KeyMessage, RunTarget};
+use figure::{Cue, CueKind, Fact, FactKind, KeyMessage};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::consensus::Note;
@@ -89,33 +86,32 @@ impl ReportInput<'_> {
     /// Narrates the first message of each kind after `since`, and the losses.
     fn message_cues(&self, since: Time) -> Vec<Cue> {
         let end = self.record().last_decision_time(self.now).unwrap_or(self.now);
-        let later = text::narrator(self.params, self.run)
-            .first_messages(end)
-            .filter(|(it, _)| it.sent > since);
+        let all = text::narrator(self.params, self.run).first_messages(end);
         let narrate =
-            |first: &FirstMessage, msg: &Msg| self.sent_by(message_cue(first, msg), first.sender);
-        let cues = later.map(|(first, msg)| match (msg, self.deciding_vote()) {
-            // The first vote can belong to a ballot that its proposer has abandoned.
-            (Msg::Paxos(Message::Accepted(..)), Some(&Flight { sent, due, from, ref msg, .. })) => {
-                narrate(&FirstMessage { sent, due, sender: from, ..*first }, msg)
+            |sender, period, msg: &Msg| self.sent_by(message_cue(sender, period, msg), sender);
+        let cues = all.filter(|it| it.sent > since).map(|first| {
+            let usual = || narrate(first.from, (first.sent, first.due), &first.msg);
+            match (&first.msg, self.deciding_vote()) {
+                // The first vote can belong to a ballot that its proposer has abandoned.
+                (Msg::Paxos(Message::Accepted(..)), Some(vote)) => {
+                    narrate(vote.from, (vote.sent, vote.due), &vote.purpose)
+                }
+                // A process asks because it has heard of no decision, and a delay is the better
+                // explanation.
+                (Msg::Paxos(Message::Query), _) => self.delay_cue(end).unwrap_or_else(usual),
+                _ => usual(),
             }
-            // A process asks because it has heard of no decision, and a delay is the better
-            // explanation.
-            (Msg::Paxos(Message::Query), _) => {
-                self.delay_cue(end).unwrap_or_else(|| narrate(first, msg))
-            }
-            _ => narrate(first, msg),
         });
         cues.chain(self.loss_cues(end)).chain(self.last_ballot_cue()).collect()
     }
 
     /// Narrates the start of the ballot that decides, if earlier ballots have not.
     fn last_ballot_cue(&self) -> Option<Cue> {
-        let Msg::Paxos(Message::Accepted(deciding, _)) = self.deciding_vote()?.msg else {
+        let Msg::Paxos(Message::Accepted(deciding, _)) = self.deciding_vote()?.purpose else {
             return None;
         };
-        let mut starts = self.traffic(Time::ZERO).iter().filter_map(|it| match it.flight.msg {
-            Msg::Paxos(Message::Prepare(ballot)) => Some((ballot, &it.flight)),
+        let mut starts = self.sent().filter_map(|it| match it.purpose {
+            Msg::Paxos(Message::Prepare(ballot)) => Some((ballot, it)),
             _ => None,
         });
         let (_, first) = starts.next().filter(|(ballot, _)| *ballot < deciding)?;
@@ -129,17 +125,14 @@ impl ReportInput<'_> {
     /// Narrates the first promise that takes more than a round trip, and arrives before `end`.
     fn delay_cue(&self, end: Time) -> Option<Cue> {
         let latency = self.params.latency;
-        let late = self.traffic(Time::ZERO).iter().take_while(|it| it.at <= end).filter(|it| {
-            it.kind == MessageEventKind::Arrived
-                && matches!(it.flight.msg, Msg::Paxos(Message::Promise(..)))
-                && it.at > it.flight.sent + latency * 2
+        let late = self.arrived(Time::ZERO, end).filter(|it| {
+            matches!(it.purpose, Msg::Paxos(Message::Promise(..))) && it.due > it.sent + latency * 2
         });
-        let MessageEvent { at: ended, flight, .. } = late.min_by_key(|it| it.flight.sent)?;
-        let (ends, at) = ([flight.from, flight.to], flight.sent + latency);
-        let ([name, names], message) = (ends.map(marked), Protocol::message_label(&flight.msg));
+        let first = late.min_by_key(|it| it.sent)?;
+        let (ends, at) = ([first.from, first.to], first.sent + latency);
+        let ([name, names], message) = (ends.map(marked), Protocol::message_label(&first.purpose));
         let text = tr!("The network delays {name}'s “{message}” to {names}.");
-        let key =
-            KeyMessage { target: RunTarget::Message(flight.id.0).into(), sent: at, ended: *ended };
+        let key = KeyMessage { sent: at, ..first.key_message()? };
         Some(Cue::new(CueKind::MessageDelayed, at, text).about(ends.map(actor)).showing([key]))
     }
 
@@ -166,7 +159,7 @@ impl ReportInput<'_> {
     /// last loss is narrated too.
     fn loss_cues(&self, end: Time) -> Vec<Cue> {
         let mut losses =
-            self.run.record().lost.iter().filter(|it| it.1 == LossReason::Random && it.0 <= end);
+            self.record().lost.iter().filter(|it| it.1 == LossReason::Random && it.0 <= end);
         let mut tied = losses.clone().filter(|_| self.witness().is_tied());
         let (missed, fallback) =
             tied.find_map(|it| Some((it, self.fallback_cue(it.0, &it.2)?))).unzip();
@@ -282,9 +275,9 @@ pub fn held_vote() -> Fact {
 
 /// Narrates the first message of its kind. A protocol sends each kind for only one reason, so the
 /// message itself is the record of that reason.
-fn message_cue(first: &FirstMessage, msg: &Msg) -> Cue {
-    let (name, label) = (marked(first.sender), Protocol::message_label(msg));
-    let fact = |kind| Fact::new(kind).with("node", first.sender);
+fn message_cue(sender: NodeId, (sent, due): (Time, Time), msg: &Msg) -> Cue {
+    let (name, label) = (marked(sender), Protocol::message_label(msg));
+    let fact = |kind| Fact::new(kind).with("node", sender);
     let of_ballot = |kind, ballot: &u32| Some(fact(kind).with("ballot", ballot));
     let (text, cause) = match msg {
         Msg::BenOr(msg) if msg.payload == Payload::Proposal(None) => (
@@ -317,7 +310,7 @@ fn message_cue(first: &FirstMessage, msg: &Msg) -> Cue {
         Msg::Paxos(Message::Query) => (tr!("{name} sends “{label}” to stay up to date."), None),
         _ => (tr!("{name} sends “{label}” to all the others."), None),
     };
-    let cue = Cue::new(CueKind::FirstMessage, first.sent, text).until(first.due);
+    let cue = Cue::new(CueKind::FirstMessage, sent, text).until(due);
     cause.into_iter().fold(cue, Cue::stating)
 }
 

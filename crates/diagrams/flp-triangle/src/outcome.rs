@@ -8,7 +8,7 @@ use super::measure::sampled_length;
 use super::narration::{HELD_VOTE, held_vote, rule};
 use super::report::ReportInput;
 use super::{text, voters};
-use diagram_kit::agreement::{DECIDED, EventKind, Record};
+use diagram_kit::agreement::{DECIDED, EventKind, headline_without_survivors};
 use diagram_kit::parts::text::{paragraph, series};
 use diagram_kit::voters::{rest, rule_sentence};
 use figure::curves::Unit;
@@ -75,7 +75,7 @@ impl<'a> TriangleOutcome<'a> {
             (_, Progress::Decided(at)) => {
                 tr!("Every running process decided within {time}.", time = text::ms(*at))
             }
-            (_, Progress::AllCrashed) => Record::headline_without_survivors().sentence,
+            (_, Progress::AllCrashed) => headline_without_survivors().sentence,
             (_, Progress::Stalled) => {
                 tr!("{names} waits forever." | "{names} wait forever." % count)
             }
@@ -148,7 +148,7 @@ impl<'a> TriangleOutcome<'a> {
 
     /// Counts the messages that the network has lost.
     fn loss_count(&self) -> usize {
-        self.report.record().losses_until(self.report.now).len()
+        self.report.record().random_losses(self.report.now)
     }
 
     /// Returns true if the protocol guarantees a better result in a run without extra faults.
@@ -306,7 +306,8 @@ impl Outcome for TriangleOutcome<'_> {
 
     fn headline(&self) -> Headline {
         let (record, witness, now) = (self.report.record(), self.report.witness(), self.report.now);
-        let (note, count) = (self.report.outside_model(), record.arrivals_until(now).len());
+        let (note, count) =
+            (self.report.outside_model(), self.report.arrived(Time::ZERO, now).count());
         let sentence = sentences(&self.event(), note.unwrap_or_default());
         if let Some((verdict, title)) = self.finding.safety.violation() {
             return Headline::of(verdict, title, sentence);
@@ -341,7 +342,7 @@ impl Outcome for TriangleOutcome<'_> {
                 let caveat = if note.is_none() { caveat } else { "" };
                 Headline::new(tone, tr!("Consensus in this run"), sentences(&sentence, caveat))
             }
-            Progress::AllCrashed => Record::headline_without_survivors(),
+            Progress::AllCrashed => headline_without_survivors(),
             Progress::Stalled | Progress::NoMajority => {
                 Headline::new(Tone::Measured, tr!("Stalled"), sentence)
             }
@@ -389,7 +390,7 @@ impl Outcome for TriangleOutcome<'_> {
         }
         let text = sentences(&self.event(), &self.rule());
         let has_restarted =
-            record.events_until(now).iter().any(|it| it.kind == EventKind::Restarted);
+            record.events_until(now).iter().any(|it| matches!(it.kind, EventKind::Restarted(_)));
         let reason = match (self.finding.progress, self.chosen()) {
             (Progress::Endless(since), _) => self.endless_reason(since, targets),
             (Progress::NoMajority, _) => {

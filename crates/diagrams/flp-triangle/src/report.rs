@@ -34,9 +34,9 @@ pub struct ReportInput<'a> {
     pub now: Time,
 }
 
-impl ReportInput<'_> {
+impl<'a> ReportInput<'a> {
     /// Returns the record of the run.
-    pub fn record(&self) -> &Record {
+    pub fn record(&self) -> &'a Record<super::protocol::Msg> {
         &self.run.record().record
     }
 
@@ -97,7 +97,7 @@ impl ReportInput<'_> {
         if self.witness().is_manual() {
             let loss = self.record().disk_losses(self.now).next();
             loss.map(|_| tr!("The loss of a disk is outside the model."))
-        } else if !self.record().losses_until(self.now).is_empty() {
+        } else if self.record().random_losses(self.now) > 0 {
             Some(tr!("Message loss is outside the model."))
         } else if self.record().down_at(self.now).iter().count() > crashes_allowed {
             Some(tr!("Too many crashes for the model."))
@@ -157,7 +157,7 @@ impl ReportInput<'_> {
             let (reason, since) = (paragraph(&[&evidence, conclusion]), Some(recurrence.at));
             return verdict(tr!("never decided"), VerdictStatus::Violated, reason, since);
         }
-        let delivered = self.record().arrivals_until(self.now).len();
+        let delivered = self.arrived(Time::ZERO, self.now).count();
         let label =
             tr!("undecided after 1 message" | "undecided after {count} messages" % delivered);
         let undecided = self.record().undecided(self.now);
@@ -182,17 +182,15 @@ impl ReportInput<'_> {
     /// Returns the metrics.
     pub fn metrics(&self) -> Vec<Metric> {
         let (record, decided_at) = (self.record(), self.record().last_decision_time(self.now));
-        let arrived = record.arrivals_until(self.now);
-        let before_decision = record
-            .arrivals_until(decided_at.map_or(self.now, |decided_at| decided_at.min(self.now)));
-        let slowest = arrived.iter().map(|(_, delay)| us(*delay)).reduce(f64::max);
+        let arrived = |until| self.arrived(Time::ZERO, until);
+        let slowest = arrived(self.now).map(|it| it.due - it.sent).max().map(us);
         // A manual ballot can follow the last decision.
         let is_manual = self.witness().is_manual();
         let rounds = record.rounds(decided_at.filter(|_| !is_manual).unwrap_or(self.now));
         let rounds = rounds.map(f64::from);
         let crashes = Metric::count("crashes", tr!("crashes"), record.crashes(self.now) as u64);
         let mut metrics = vec![
-            Metric::count("delivered", tr!("messages delivered"), arrived.len() as u64),
+            Metric::count("delivered", tr!("messages delivered"), arrived(self.now).count() as u64),
             crashes.note(if is_manual {
                 ""
             } else if self.params.crash {
@@ -206,7 +204,7 @@ impl ReportInput<'_> {
             Metric::count(
                 "undecided",
                 tr!("messages before the last decision"),
-                before_decision.len() as u64,
+                arrived(decided_at.unwrap_or(self.now)).count() as u64,
             ),
         ];
         if self.witness().is_leaderless() {
@@ -265,7 +263,7 @@ impl ReportInput<'_> {
         for event in &record.events {
             let kind = match event.kind {
                 EventKind::Crashed => MarkKind::Crash,
-                EventKind::Restarted => MarkKind::Restart,
+                EventKind::Restarted(_) => MarkKind::Restart,
                 _ => continue,
             };
             marks.push(Mark {

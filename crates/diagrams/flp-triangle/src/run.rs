@@ -10,7 +10,7 @@ use super::params::{Params, Victim};
 use super::protocol::{Msg, Protocol};
 use super::voting::Voting;
 use super::{competition, manual, voters};
-use diagram_kit::agreement::{ConsensusRun, RecordWriter};
+use diagram_kit::agreement::{ConsensusRun, ObservableConsensus as _, RecordWriter};
 use diagram_kit::lanes::longest_span;
 use diagram_kit::voters::{TIE, rest};
 use figure::run::{Run as _, SimRun};
@@ -45,9 +45,12 @@ pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Run {
     let inputs = proposals(params).into_iter();
     let proposals = inputs.map(|value| (!witness.is_manual()).then_some(value)).collect();
     let writer = RecordWriter::new(proposals, NodeSet::default());
-    let mut writer = if witness.is_leaderless() { writer.with_steps() } else { writer };
-    writer.record.deliveries = params.shows_stabilization.then(Vec::new);
-    writer.traffic = Some(Vec::new());
+    let writer = if witness.is_leaderless() { writer.with_steps() } else { writer };
+    // Only the check of the bound on delays needs the heartbeats.
+    let writer = match params.shows_stabilization {
+        true => writer.logging(|_| true),
+        false => writer.logging(|msg| !Protocol::is_heartbeat(msg)),
+    };
     // Keep the whole run, because the space-time diagram may show all of it.
     let run = SimRun::new(setup, params.length, params.length, writer);
     if witness.is_manual() {

@@ -31,12 +31,15 @@ pub struct Stabilization {
 impl Stabilization {
     /// Returns the history up to `now`, if the link asks for it and the network has a GST.
     pub fn of(params: &Params, run: &Run, now: Time) -> Option<Self> {
-        let deliveries = run.record().record.deliveries.as_ref()?;
+        let log = params.shows_stabilization.then_some(&run.record().record.messages)?;
         let (gst, bound) = (run.setup().network.unstable.as_ref()?.until, params.latency);
         let mut entries = vec![(Time::ZERO, Stage::Unstable)];
         entries.extend((now >= gst).then_some((gst, Stage::Stable)));
         let (mut missed, mut violation) = ([0; 2], None);
-        for &(sent, ended, is_lost) in deliveries.iter().take_while(|it| it.1 <= now) {
+        // A loss to a crash or to an intervention is no failure of the bound.
+        let is_checked = |loss| matches!(loss, None | Some(sim::LossReason::Random));
+        for message in log.ended_during(Time::ZERO, now).filter(|it| is_checked(it.loss)) {
+            let (sent, ended, is_lost) = (message.sent, message.due, message.loss.is_some());
             if is_lost || ended - sent > bound {
                 missed[usize::from(sent >= gst)] += 1;
                 if sent >= gst && violation.replace(ended).is_none() {

@@ -6,9 +6,9 @@
 use crate::claim::Witness;
 use crate::protocol::{Msg, State};
 use crate::report::ReportInput;
-use crate::traffic::Flight;
+use crate::traffic::Logged;
+use diagram_kit::agreement::EventKind;
 use diagram_kit::agreement::notation::{self, bit, circle};
-use diagram_kit::agreement::{EventKind, MessageEvent, MessageEventKind};
 use diagram_kit::cast::{Fill, Value};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
@@ -30,13 +30,8 @@ pub struct Tally {
     pub result: String,
 }
 
-fn arrivals(events: &[MessageEvent<Msg>], node: NodeId) -> impl Iterator<Item = &Flight> {
-    let arrived = events.iter().filter(|it| it.kind == MessageEventKind::Arrived);
-    arrived.map(|it| &it.flight).filter(move |it| it.to == node)
-}
-
-fn ben_or_message(flight: &Flight) -> Option<ben_or::Msg> {
-    if let Msg::BenOr(msg) = flight.msg { Some(msg) } else { None }
+fn ben_or_message(message: &Logged) -> Option<ben_or::Msg> {
+    if let Msg::BenOr(msg) = message.purpose { Some(msg) } else { None }
 }
 
 impl ReportInput<'_> {
@@ -62,13 +57,18 @@ impl ReportInput<'_> {
         tally
     }
 
+    /// Returns the messages that have reached a process since a time, in that order.
+    fn inbox(&self, node: NodeId, since: Time) -> impl Iterator<Item = &Logged> {
+        self.arrived(since, self.now).filter(move |it| it.to == node)
+    }
+
     fn input_tally(&self, node: NodeId, heard: NodeSet) -> Option<Tally> {
         let needed = match self.witness() {
             Witness::WaitAll => self.params.processes as usize,
             Witness::WaitOne => 2,
             _ => return None,
         };
-        let senders = arrivals(self.traffic(Time::ZERO), node).map(|it| it.from);
+        let senders = self.inbox(node, Time::ZERO).map(|it| it.from);
         let voters = std::iter::once(node).chain(senders).filter(|it| heard.contains(*it));
         let votes = voters.filter_map(|it| self.record().proposals[it.index()]);
         let counted = votes.map(|value| circle(value, Fill::Hollow)).collect();
@@ -77,23 +77,20 @@ impl ReportInput<'_> {
 
     /// Counts the answers to a proposer of Paxos, which answers itself without a message.
     fn ballot_tally(&self, node: NodeId, state: &paxos::State, has_decided: bool) -> Option<Tally> {
-        let sends =
-            self.traffic(Time::ZERO).iter().rev().filter(|it| it.kind == MessageEventKind::Sent);
-        let (ballot, value, has_promises) =
-            sends.filter(|it| it.flight.from == node).find_map(|it| match it.flight.msg {
-                Msg::Paxos(Message::Prepare(ballot)) => Some((ballot, None, false)),
-                Msg::Paxos(Message::Accept(ballot, value)) => {
-                    let is_new = self.now < it.at + self.params.latency / 2 && !has_decided;
-                    Some((ballot, (!is_new).then_some(value), is_new))
-                }
-                _ => None,
-            })?;
-        let answers =
-            arrivals(self.traffic(Time::ZERO), node).filter(|it| match (&it.msg, value) {
-                (Msg::Paxos(Message::Promise(number, _)), None)
-                | (Msg::Paxos(Message::Accepted(number, _)), Some(_)) => *number == ballot,
-                _ => false,
-            });
+        let mut sends = self.sent().rev().filter(|it| it.from == node);
+        let (ballot, value, has_promises) = sends.find_map(|it| match it.purpose {
+            Msg::Paxos(Message::Prepare(ballot)) => Some((ballot, None, false)),
+            Msg::Paxos(Message::Accept(ballot, value)) => {
+                let is_new = self.now < it.sent + self.params.latency / 2 && !has_decided;
+                Some((ballot, (!is_new).then_some(value), is_new))
+            }
+            _ => None,
+        })?;
+        let answers = self.inbox(node, Time::ZERO).filter(|it| match (&it.purpose, value) {
+            (Msg::Paxos(Message::Promise(number, _)), None)
+            | (Msg::Paxos(Message::Accepted(number, _)), Some(_)) => *number == ballot,
+            _ => false,
+        });
         let has_own = value.is_none() || state.vote().is_some_and(|(voted, _)| voted >= ballot);
         let (label, answer) = match value {
             Some(value) => (tr!("votes"), circle(value, Fill::Pale)),
@@ -127,17 +124,12 @@ impl ReportInput<'_> {
 
     /// Counts a phase of Ben-Or's protocol. Each phase begins with the process's own broadcast.
     fn phase_tally(&self, node: NodeId) -> Option<Tally> {
-        let events = self.traffic(Time::ZERO);
-        let own = events
-            .iter()
-            .enumerate()
-            .rev()
-            .filter(|(_, it)| it.kind == MessageEventKind::Sent && it.flight.from == node);
-        let mut own = own.filter_map(|(index, it)| Some((index, ben_or_message(&it.flight)?)));
+        let own = self.sent().rev().filter(|it| it.from == node);
+        let mut own = own.filter_map(|it| Some((it, ben_or_message(it)?)));
         let current @ (begun, next) = own.next()?;
         let completed = match self.deciding_round(node) {
             Some(round) => own.find(|(_, it)| it.round == round),
-            None if self.now < events[begun].at + self.params.latency / 2 => {
+            None if self.now < begun.sent + self.params.latency / 2 => {
                 own.find(|(_, it)| *it != next)
             }
             None => None,
@@ -145,18 +137,18 @@ impl ReportInput<'_> {
         let (start, first) = completed.unwrap_or(current);
         let entered = EventKind::Noted(Note::EnteredRound(first.round));
         let round_start = self.record().events.iter().find(|it| it.kind == entered)?.at;
-        let of_phase = |events| {
-            arrivals(events, node)
-                .filter_map(ben_or_message)
-                .filter(|it| round_and_phase(it) == round_and_phase(&first))
+        let of_phase = |message| {
+            ben_or_message(message).filter(|it| round_and_phase(it) == round_and_phase(&first))
         };
+        let mut heard: Vec<_> = self.inbox(node, round_start).filter_map(of_phase).collect();
+        let later = self.record().messages.ended_from(start.earlier_ends as usize, self.now);
+        let later = later.filter(|it| it.to == node && it.loss.is_none()).filter_map(of_phase);
         // The protocol sorts the messages that arrive before their phase.
-        let mut early: Vec<_> =
-            of_phase(&events[events.partition_point(|it| it.at < round_start)..start]).collect();
-        machine::sort_by_key(&mut early, |it| *it);
+        let early = heard.len() - later.count();
+        machine::sort_by_key(&mut heard[..early], |it| *it);
         let needed =
             self.params.processes as usize - usize::from(self.witness() != Witness::Timeouts);
-        let all = std::iter::once(first).chain(early).chain(of_phase(&events[start..]));
+        let all = std::iter::once(first).chain(heard);
         let counted: Vec<_> = all.take(needed).collect();
         Some(Tally {
             label: if matches!(first.payload, Payload::Report(_)) {

@@ -112,7 +112,7 @@ pub fn protocol_name(params: &Params) -> &'static str {
 impl ReportInput<'_> {
     /// Returns the rounds of the computed run, if the voters run.
     pub fn rounds(&self) -> Option<Rounds> {
-        Some(Rounds::of(self.run.record(), rule(self.params)?, self.params.latency))
+        Some(Rounds::of::<Protocol>(self.record(), rule(self.params)?, self.params.latency))
     }
 
     /// Returns the cues up to `self.now`, if the voters run.

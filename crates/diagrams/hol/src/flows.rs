@@ -1,22 +1,18 @@
 //! Measures two congestion control algorithms. The first *flow* is the run's TCP connection. The
 //! second sends the same data over TCP, either on the same link or on an identical link of its own.
 
-use super::run::{BYTES, END, LinkConfig, setups};
+use super::run::{BYTES, END, Lane, LinkConfig, PacketRecord, run_transport, setups};
 use machine::Time;
-use protocols::transport::shared_link::{Flow, SharedLink};
-use protocols::transport::tcp::{Msg, Tcp};
 use protocols::transport::{CongestionControl, RangeSet, TransportConfig};
-use sim::{LossReason, Observer, SimEvent, World};
+use sim::LossReason;
 use std::collections::BTreeSet;
 
 /// The record of one flow.
-#[derive(Default)]
 pub struct FlowRecord {
     /// The times at which a segment arrived for the first time, in ascending order.
     pub arrivals: Vec<Time>,
     /// The send time and the queueing delay of each packet that the queue accepted.
     pub waits: Vec<(Time, Time)>,
-    arrived: RangeSet,
 }
 
 impl FlowRecord {
@@ -48,27 +44,23 @@ pub struct Flows {
 }
 
 impl Flows {
-    /// Simulates the workload's own algorithm and `second`.
-    pub fn run(
+    /// Reads the flows from the run over TCP. If `second` has a link of its own, it is simulated.
+    pub fn of(
+        tcp: &Lane,
         workload: &TransportConfig,
         second: CongestionControl,
         link: &LinkConfig,
         drops: &BTreeSet<u32>,
     ) -> Self {
-        let record = |workload: &TransportConfig| {
-            let (setup, _) = setups(workload, link, drops);
-            let packet_time = Time::us(u64::from(BYTES) * 1_000_000 / link.rate().max(1));
-            let mut recorder = Recorder { packet_time, ..Recorder::default() };
-            World::new(&setup, &mut recorder).run(&setup, END, &mut recorder);
-            recorder.records
-        };
-        let (mut records, is_shared) = (record(workload), link.is_shared);
+        let (mut flows, is_shared) = (records(tcp, link), link.is_shared);
         if !is_shared {
-            [records[1], _] = record(&workload.with_control(second));
+            let workload = workload.with_control(second);
+            let (setup, _) = setups(&workload, link, drops);
+            [flows[1], _] = records(&run_transport(&setup, &workload, link), link);
         }
         let last = workload.packets as usize - 1;
-        let done = records.each_ref().map(|flow| flow.arrivals.get(last).copied());
-        Self { controls: [workload.control(), second], records, done, is_shared }
+        let done = flows.each_ref().map(|flow| flow.arrivals.get(last).copied());
+        Self { controls: [workload.control(), second], records: flows, done, is_shared }
     }
 
     /// Returns each flow's averages up to `now` or its completion. On a shared link, they end with
@@ -90,28 +82,31 @@ pub fn mean_wait(waits: &[(Time, Time)]) -> Time {
     waits.iter().fold(Time::ZERO, |sum, (_, wait)| sum + *wait) / waits.len().max(1) as u64
 }
 
-#[derive(Default)]
-struct Recorder {
-    records: [FlowRecord; 2],
-    packet_time: Time,
-    /// The time at which the queue will be empty. A packet's arrival time does not give its wait,
-    /// because reordering delays packets too.
-    busy_until: Time,
+/// Reads the records of the main flow and of its competitor from the run over TCP.
+fn records(lane: &Lane, link: &LinkConfig) -> [FlowRecord; 2] {
+    let flows = [&lane.transmissions, &lane.competing];
+    let mut records =
+        flows.map(|packets| FlowRecord { arrivals: arrivals(packets), waits: Vec::new() });
+    let mut accepted: Vec<_> =
+        (0..2).flat_map(|flow| flows[flow].iter().map(move |it| (flow, it))).collect();
+    accepted.retain(|(_, packet)| packet.lost != Some(LossReason::Queue));
+    accepted.sort_by_key(|(_, packet)| packet.id);
+    // A packet's arrival time does not give its wait, because reordering delays packets too.
+    let packet_time = Time::us(u64::from(BYTES) * 1_000_000 / link.rate().max(1));
+    let mut busy_until = Time::ZERO;
+    for (flow, &PacketRecord { sent, .. }) in accepted {
+        records[flow].waits.push((sent, busy_until.saturating_sub(sent)));
+        busy_until = busy_until.max(sent) + packet_time;
+    }
+    records
 }
 
-impl Observer<SharedLink<Tcp>> for Recorder {
-    fn on_event(&mut self, at: Time, event: &SimEvent<'_, SharedLink<Tcp>>) {
-        let (SimEvent::Sent(flight) | SimEvent::Arrived(flight)) = event else { return };
-        let (flow, number) = match flight.msg {
-            Flow::Main(Msg::Segment { number, .. }) => (&mut self.records[0], number),
-            Flow::Competing(Msg::Segment { number, .. }) => (&mut self.records[1], number),
-            _ => return,
-        };
-        if matches!(event, SimEvent::Arrived(_)) {
-            flow.arrivals.extend(flow.arrived.insert(number..number + 1).then_some(at));
-        } else if flight.loss != Some(LossReason::Queue) {
-            flow.waits.push((at, self.busy_until.saturating_sub(at)));
-            self.busy_until = self.busy_until.max(at) + self.packet_time;
-        }
-    }
+/// Returns the times at which a segment arrived for the first time.
+fn arrivals(packets: &[PacketRecord]) -> Vec<Time> {
+    let mut arrived: Vec<_> =
+        packets.iter().filter(|it| it.lost.is_none() && it.ended <= END).collect();
+    arrived.sort_by_key(|packet| packet.ended);
+    let mut bytes = RangeSet::default();
+    arrived.retain(|packet| packet.data.iter().any(|range| bytes.insert(range)));
+    arrived.iter().map(|packet| packet.ended).collect()
 }

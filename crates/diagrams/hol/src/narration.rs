@@ -170,10 +170,13 @@ fn loss_cue(run: &PairedRun, gap: &Gap<'_>) -> Cue {
         Some(LossReason::Dropped) => {
             ("dropped", tr!("Packet {number} ({streams}) is dropped on purpose."))
         }
-        Some(LossReason::Queue) => {
+        Some(LossReason::Queue | LossReason::Full) => {
             ("queue", tr!("Packet {number} ({streams}) is lost in a full queue."))
         }
-        _ => ("random", tr!("Packet {number} ({streams}) is lost.")),
+        // Both hosts stay up and connected, so only chance remains.
+        Some(LossReason::Random | LossReason::Cut | LossReason::Down) | None => {
+            ("random", tr!("Packet {number} ({streams}) is lost."))
+        }
     };
     let effect = match gap.lost.len() - 1 {
         0 => tr!("Its data is missing.").to_owned(),

@@ -3,7 +3,7 @@
 
 use super::flows::Flows;
 use super::params::Params;
-use super::run::{END, Lane, LinkConfig, run};
+use super::run::{END, Lane, LinkConfig, TCP, run};
 use figure::run::Run;
 use i18n::tr;
 use machine::Time;
@@ -49,7 +49,7 @@ impl PairedRun {
         self.flows = self
             .link_config
             .second_flow
-            .map(|it| Flows::run(&self.workload, it, &self.link_config, &drops));
+            .map(|it| Flows::of(&self.lanes[TCP], &self.workload, it, &self.link_config, &drops));
         self.now = self.now.min(self.end());
     }
 

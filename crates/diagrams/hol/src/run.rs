@@ -102,6 +102,8 @@ pub struct Lane {
     pub transport: usize,
     /// Packets in the order of sending.
     pub transmissions: Vec<PacketRecord>,
+    /// The packets of a competing flow, likewise.
+    pub competing: Vec<PacketRecord>,
     /// For each frame, the time at which it would have arrived if no packet with its bytes had been
     /// lost.
     pub due: Vec<Option<Time>>,
@@ -129,7 +131,7 @@ impl Lane {
 }
 
 /// A transport whose messages the recorder and the link can inspect.
-trait RecordedTransport: Machine<Disk = (), Note = Note> {
+pub trait RecordedTransport: Machine<Disk = (), Note = Note> {
     /// Returns the byte ranges that a message carries and whether some were sent before, or `None`
     /// for an acknowledgement.
     fn data(msg: &Self::Msg) -> Option<(RangeSet, bool)>;
@@ -198,10 +200,10 @@ impl<M: RecordedTransport> Observer<SharedLink<M>> for Recorder {
                 let Some((data, is_retransmission)) = SharedLink::<M>::data(&flight.msg) else {
                     return;
                 };
+                let packet = self.number(flight, data, is_retransmission);
                 match flight.msg {
-                    Flow::Main(_) => self.on_sent(flight, data, is_retransmission),
-                    // The link numbers the packets of both flows.
-                    Flow::Competing(_) => self.lane.numbered += 1,
+                    Flow::Main(_) => self.on_sent(packet),
+                    Flow::Competing(_) => self.lane.competing.push(packet),
                 }
             }
             SimEvent::Arrived(flight) => {
@@ -226,25 +228,31 @@ impl<M: RecordedTransport> Observer<SharedLink<M>> for Recorder {
 }
 
 impl Recorder {
-    fn on_sent<Msg>(
+    /// Returns the record of a packet that was just sent. The link numbers the packets of both flows.
+    fn number<Msg>(
         &mut self,
         flight: &InFlightMessage<Msg>,
         data: RangeSet,
         is_retransmission: bool,
-    ) {
+    ) -> PacketRecord {
         let can_be_lost = !(self.workload.is_ideal() && is_retransmission);
         let number = can_be_lost.then_some(self.lane.numbered);
         self.lane.numbered += u32::from(can_be_lost);
-        let (id, sent) = (flight.id, flight.sent);
+        let InFlightMessage { id, sent, due: ended, loss: lost, .. } = *flight;
+        PacketRecord { id, number, data, is_retransmission, sent, ended, lost }
+    }
+
+    fn on_sent(&mut self, packet: PacketRecord) {
+        let sent = packet.sent;
         // Compute the delay that the packet would have had without loss. A packet is lost halfway
         // along the link, or immediately if the queue is full.
-        let flight_time = flight.due.saturating_sub(sent);
-        let lossless_delay = match flight.loss {
+        let flight_time = packet.ended.saturating_sub(sent);
+        let lossless_delay = match packet.lost {
             None => flight_time,
             Some(LossReason::Queue) => self.one_way,
             Some(_) => flight_time + Time::us(self.one_way.as_us().div_ceil(2)),
         };
-        for bytes in data.iter() {
+        for bytes in packet.data.iter() {
             // Only bytes that are sent for the first time move a frame's due time.
             let new_ranges = self.sent_bytes.gaps(bytes.clone());
             for frame in new_ranges.flat_map(|new| self.workload.frames(&new)) {
@@ -253,10 +261,7 @@ impl Recorder {
             }
             self.sent_bytes.insert(bytes);
         }
-        let lost = flight.loss;
-        let record =
-            PacketRecord { id, number, data, is_retransmission, sent, ended: flight.due, lost };
-        self.lane.transmissions.push(record);
+        self.lane.transmissions.push(packet);
     }
 
     /// Records received bytes, and the arrival of any frames that they complete.
@@ -351,7 +356,8 @@ fn setup<M: RecordedTransport>(
     setup
 }
 
-fn run_transport<M: RecordedTransport>(
+/// Simulates one transport.
+pub fn run_transport<M: RecordedTransport>(
     setup: &Setup<SharedLink<M>>,
     workload: &TransportConfig,
     link_config: &LinkConfig,

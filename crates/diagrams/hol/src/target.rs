@@ -174,13 +174,15 @@ impl<'a> ResolvedTarget<'a> {
         let outcome = match record.lost {
             _ if ended > now => tr!("Sent at {sent} s, still in flight."),
             None => tr!("Sent at {sent} s, arrived at {ended} s."),
-            Some(LossReason::Queue) => {
+            Some(LossReason::Queue | LossReason::Full) => {
                 tr!("Sent at {sent} s, lost because the link's queue was full.")
             }
             Some(LossReason::Dropped) => {
                 tr!("Sent at {sent} s, lost at {ended} s, dropped manually.")
             }
-            Some(_) => tr!("Sent at {sent} s, lost at {ended} s, by chance."),
+            Some(LossReason::Random) => tr!("Sent at {sent} s, lost at {ended} s, by chance."),
+            // Both hosts stay up and connected.
+            Some(LossReason::Cut | LossReason::Down) => String::new(),
         };
         let mut out = paragraph(&[&identity, &content, &outcome]);
         let original = original_number(lane, record, 0..u32::MAX);

@@ -74,8 +74,10 @@ pub fn lines(
             let packet = packet(workload, record);
             Some(match reason {
                 LossReason::Dropped => tr!("{name} loses {packet}, dropped manually"),
-                LossReason::Queue => tr!("{name} loses {packet}, queue full"),
-                _ => tr!("{name} loses {packet}, by chance"),
+                LossReason::Queue | LossReason::Full => tr!("{name} loses {packet}, queue full"),
+                LossReason::Random => tr!("{name} loses {packet}, by chance"),
+                // Both hosts stay up and connected.
+                LossReason::Cut | LossReason::Down => return None,
             })
         }
         None if record.is_retransmission => Some(retransmission_line(workload, lane, name, record)),

@@ -5,13 +5,13 @@ use super::report::{TRANSPORTS, VERDICTS};
 use super::run::{LinkConfig, PacketRecord, QUIC, TCP, setups};
 use super::target::{HolTarget, TargetConstructor, lane_target};
 use super::text::stream_numbers;
-use diagram_kit::trace;
+use diagram_kit::trace::{Tracer, Wording};
 use figure::run::Run;
-use figure::{Fact, FactKind, RunTarget, TraceEvent, TraceKind, TraceMessage};
-use machine::{Machine, NodeId, Time};
-use protocols::transport::{Note, SENDER, TransportConfig};
+use figure::{Fact, FactKind, RunTarget, TraceEvent, TraceKind};
+use machine::{Machine, NodeId};
+use protocols::transport::{Note, RECEIVER, SENDER, TransportConfig};
 use scene::Target;
-use sim::{InFlightMessage, LossReason, Observer, Setup, SimEvent, World};
+use sim::{InFlightMessage, LossReason, MsgId, NodeNames, Setup, SimEvent, World};
 
 /// Calls `each` with every event in chronological order. Both runs are replayed, because lanes do
 /// not record acknowledgements and timers.
@@ -21,57 +21,37 @@ pub fn trace(paired: &PairedRun, link_config: &LinkConfig, each: &mut dyn FnMut(
         link_config,
         &paired.inputs().iter().filter_map(dropped).collect(),
     );
-    let mut tracer = Tracer { paired, transport: TCP, events: Vec::new() };
-    tracer.replay(&tcp);
-    tracer.transport = QUIC;
-    tracer.replay(&quic);
-    tracer.events.sort_by_key(|event| event.at);
-    tracer.events.iter().for_each(each);
+    let mut events = Vec::new();
+    LaneWording { paired, transport: TCP }.replay(&tcp, &mut events);
+    LaneWording { paired, transport: QUIC }.replay(&quic, &mut events);
+    events.sort_by_key(|event| event.at);
+    events.iter().for_each(each);
 }
 
-struct Tracer<'a> {
+/// The wording of the run over one transport.
+#[derive(Clone, Copy)]
+struct LaneWording<'a> {
     paired: &'a PairedRun,
     transport: usize,
-    events: Vec<TraceEvent>,
 }
 
-impl Tracer<'_> {
-    fn replay<M: Machine<Note = Note>>(&mut self, setup: &Setup<M>) {
-        World::new(setup, self).run(setup, self.paired.end(), self);
+impl<'a> LaneWording<'a> {
+    fn replay<M: Machine<Note = Note>>(self, setup: &Setup<M>, events: &mut Vec<TraceEvent>) {
+        let mut tracer = Tracer(self, &mut |event| events.push(event.clone()));
+        World::new(setup, &mut tracer).run(setup, self.paired.end(), &mut tracer);
     }
 
-    /// Prefixes a node's name with its transport, so that the two runs are causally independent in
-    /// the trace.
-    fn name(&self, node: NodeId) -> String {
-        format!("{}.{node}", TRANSPORTS[self.transport])
-    }
-
-    fn packet<M>(&self, at: Time, kind: TraceKind, flight: &InFlightMessage<M>) -> TraceEvent {
-        let (workload, transmissions) =
-            (&self.paired.workload, &self.paired.lanes[self.transport].transmissions);
-        // Only the transport's own data packets have records.
-        let other = if flight.from == SENDER { "competing packet" } else { "acknowledgement" };
-        let index = transmissions.binary_search_by_key(&flight.id, |record| record.id).ok();
-        let payload = index
-            .map_or(other.to_owned(), |index| describe_packet(workload, &transmissions[index]));
-        let (from, to) = (self.name(flight.from), self.name(flight.to));
-        // Both runs number their messages from 0, so TCP gets the even ids and QUIC the odd ones.
-        let id = 2 * u64::from(flight.id.0) + self.transport as u64;
-        let targets = index.map_or_default(|index| self.targets(kind, index));
-        let lost = index.filter(|_| kind == TraceKind::Lost);
-        let fact = lost.map(|index| {
-            Fact::new(FactKind::Lost).with("packet", transmissions[index].shown_number())
-        });
-        let message = TraceMessage { id, from, to };
-        let mut traced = TraceEvent::of_message(at, kind, message, payload);
-        traced.drop_id = lost.and_then(|index| transmissions[index].number);
-        traced.with_targets(targets).with_details(fact)
+    /// Returns the index and the record of a packet. Only the transport's own data packets have them.
+    fn packet(self, id: MsgId) -> Option<(usize, &'a PacketRecord)> {
+        let transmissions = &self.paired.lanes[self.transport].transmissions;
+        let index = transmissions.binary_search_by_key(&id, |record| record.id).ok()?;
+        Some((index, &transmissions[index]))
     }
 
     /// Returns the targets that a packet event causes. A frame can go missing after its first
     /// transmission, and can be blocked from its arrival.
-    fn targets(&self, kind: TraceKind, index: usize) -> Vec<Target> {
-        let record = &self.paired.lanes[self.transport].transmissions[index];
+    fn targets(self, kind: TraceKind, id: MsgId) -> Vec<Target> {
+        let Some((index, record)) = self.packet(id) else { return Vec::new() };
         let bars = |kind: TargetConstructor| {
             record
                 .frames(&self.paired.workload)
@@ -88,38 +68,59 @@ impl Tracer<'_> {
     }
 }
 
-impl<M: Machine<Note = Note>> Observer<M> for Tracer<'_> {
-    fn on_event(&mut self, at: Time, event: &SimEvent<'_, M>) {
-        let convert = |text| trace::convert(at, event, text, &|node| self.name(node));
-        let mut traced = match event {
-            SimEvent::Sent(flight) => self.packet(at, TraceKind::Sent, flight),
-            SimEvent::Arrived(flight) => self.packet(at, TraceKind::Arrived, flight),
-            SimEvent::Lost(flight, reason) => {
-                let lost = self.packet(at, TraceKind::Lost, flight);
-                lost.with_loss_reason(*reason, describe_loss(*reason))
-            }
-            SimEvent::TimedOut(node, ..) => convert(format!("timeout {}", self.name(*node))),
-            SimEvent::Noted(node, Note::Delivered(frame)) => {
-                let (name, stream) = (self.name(*node), self.paired.workload.stream(*frame));
-                let text = format!("{name} delivers frame {} of stream {}", frame + 1, stream + 1);
-                let targets = [
-                    lane_target(HolTarget::Delivered, self.transport, *frame),
-                    lane_target(HolTarget::Stream, self.transport, stream),
-                ];
-                let fact = Fact::new(FactKind::Deliver)
-                    .with("stream", stream + 1)
-                    .with("frame", frame + 1);
-                convert(text).with_header("server ").with_targets(targets).with_details([fact])
-            }
-            _ => return,
-        };
-        // The verdicts depend on the events at the receiver.
-        if traced.process == Some(self.name(protocols::transport::RECEIVER)) {
-            traced
-                .targets
-                .extend(VERDICTS[self.transport].map(|id| Target::from(RunTarget::Verdict(id))));
+impl<M: Machine<Note = Note>> Wording<M> for LaneWording<'_> {
+    fn names(&self) -> NodeNames {
+        NodeNames { servers: 2, nodes: 2 }
+    }
+
+    /// Prefixes a node's name with its transport, so that the two runs are causally independent in
+    /// the trace.
+    fn name(&self, node: NodeId) -> String {
+        format!("{}.{node}", TRANSPORTS[self.transport])
+    }
+
+    /// Both runs number their messages from 0, so TCP gets the even ids and QUIC the odd ones.
+    fn message_id(&self, id: MsgId) -> u64 {
+        2 * u64::from(id.0) + self.transport as u64
+    }
+
+    fn payload(&self, flight: &InFlightMessage<M::Msg>) -> String {
+        match self.packet(flight.id) {
+            Some((_, record)) => describe_packet(&self.paired.workload, record),
+            None if flight.from == SENDER => "competing packet".to_owned(),
+            None => "acknowledgement".to_owned(),
         }
-        self.events.push(traced);
+    }
+
+    fn note(&self, node: NodeId, &Note::Delivered(frame): &Note) -> Option<String> {
+        let (name, stream) = (Wording::<M>::name(self, node), self.paired.workload.stream(frame));
+        Some(format!("{name} delivers frame {} of stream {}", frame + 1, stream + 1))
+    }
+
+    fn with_facts(&self, mut traced: TraceEvent, event: &SimEvent<'_, M>) -> TraceEvent {
+        if let SimEvent::Sent(it) | SimEvent::Arrived(it) | SimEvent::Lost(it, _) = event {
+            traced.targets = self.targets(traced.kind, it.id);
+        }
+        if let SimEvent::Lost(flight, reason) = *event {
+            let record = self.packet(flight.id).map(|(_, record)| record);
+            let fact = record.map(|it| Fact::new(FactKind::Lost).with("packet", it.shown_number()));
+            traced.drop_id = record.and_then(|it| it.number);
+            traced = traced.with_loss_reason(reason, describe_loss(reason)).with_details(fact);
+        } else if let SimEvent::Noted(_, &Note::Delivered(frame)) = *event {
+            let stream = self.paired.workload.stream(frame);
+            let targets = [
+                lane_target(HolTarget::Delivered, self.transport, frame),
+                lane_target(HolTarget::Stream, self.transport, stream),
+            ];
+            let fact =
+                Fact::new(FactKind::Deliver).with("stream", stream + 1).with("frame", frame + 1);
+            traced = traced.with_header("server ").with_targets(targets).with_details([fact]);
+        }
+        // The verdicts depend on the events at the receiver.
+        if traced.process == Some(Wording::<M>::name(self, RECEIVER)) {
+            traced = traced.with_targets(VERDICTS[self.transport].map(RunTarget::Verdict));
+        }
+        traced
     }
 }
 
@@ -137,6 +138,9 @@ fn describe_loss(loss: LossReason) -> &'static str {
     match loss {
         LossReason::Dropped => "dropped manually",
         LossReason::Queue => "queue full",
-        _ => "by chance",
+        LossReason::Random => "by chance",
+        LossReason::Cut => "link cut",
+        LossReason::Down => "receiver down",
+        LossReason::Full => "too many messages",
     }
 }

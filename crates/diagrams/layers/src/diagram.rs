@@ -361,8 +361,7 @@ impl Account for Query<'_> {
         figure::linking::SCENARIOS.require();
         let at = self.at;
         if let CurrentView::Workbench(workbench) = current_view(at) {
-            let (narrator, names) = (workbench.narrator(), Layers::notation(at.params));
-            workbench.run.replay(&mut diagram_kit::agreement::Tracer { narrator, names, each });
+            workbench.narrator().trace(each);
         }
         if let CurrentView::Scripted(run) = current_view(at) {
             run.account(at.now).trace(each);

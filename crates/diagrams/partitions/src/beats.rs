@@ -4,7 +4,7 @@
 //! picture draws only the messages between the selected nodes.
 
 use super::ground_truth::LinkState;
-use super::heartbeats::Transit;
+use super::heartbeats::{Logged, is_lost};
 use super::params::Topic;
 use super::record::SuspicionChange;
 use super::report::ReportInput;
@@ -26,14 +26,11 @@ impl ReportInput<'_> {
         &self,
         (by, of): (NodeId, NodeId),
         period: (Time, Time),
-    ) -> impl Iterator<Item = Transit> {
+    ) -> impl Iterator<Item = &Logged> {
         let params = self.params;
         let is_drawn =
             params.topic == Topic::Faults && [(by, of), (of, by)].contains(&params.pair());
-        self.record
-            .heartbeats
-            .transits((by, of), params.method(), period)
-            .take_while(move |_| is_drawn)
+        self.record.transits((by, of), params.method(), period).take_while(move |_| is_drawn)
     }
 
     /// Returns a pair's first messages that travel within a period, one after the other.
@@ -42,11 +39,11 @@ impl ReportInput<'_> {
         let successive = self.drawn_messages(pair, period).filter(|message| {
             let is_next = message.sent >= free_from;
             if is_next {
-                free_from = message.ended;
+                free_from = message.due;
             }
             is_next
         });
-        successive.take(KEY_MESSAGES_MAX).map(KeyMessage::from).collect()
+        successive.take(KEY_MESSAGES_MAX).filter_map(Logged::key_message).collect()
     }
 
     /// Returns the messages up to `end` that show the start of the run, or a change to a link or a
@@ -62,7 +59,7 @@ impl ReportInput<'_> {
             CueKind::FaultBegins | CueKind::LinksChange => {
                 let faulty = [(by, of), (of, by)].into_iter().find(|pair| is_faulty(*pair));
                 let loss = faulty.and_then(|pair| {
-                    self.drawn_messages(pair, (at, end)).find(|it| it.loss.is_some() && it.sent >= at)
+                    self.drawn_messages(pair, (at, end)).find(|it| is_lost(it) && it.sent >= at)
                 });
                 self.key_messages(faulty.unwrap_or((by, of)), (loss.map_or(at, |it| it.sent), end))
             }
@@ -73,6 +70,6 @@ impl ReportInput<'_> {
     /// Returns the message whose arrival ends a suspicion.
     pub fn reassuring_message(&self, change: &SuspicionChange) -> Option<KeyMessage> {
         let mut ended = self.drawn_messages(change.pair(), (change.at, change.at));
-        ended.find(|it| it.loss.is_none() && !change.note.suspects).map(KeyMessage::from)
+        ended.find(|it| it.loss.is_none() && !change.note.suspects)?.key_message()
     }
 }

@@ -72,8 +72,8 @@ impl Diagnosis {
         if !origins.is_empty() || !has_heartbeats(params, pair) {
             return diagnosis;
         }
-        let started = record.last_event(by, &ProcessEventKind::Restarted, at);
-        let silence = record.heartbeats.silence(pair, started.unwrap_or_default(), at);
+        let started = record.last_event(by, &ProcessEventKind::Restarted(false), at);
+        let silence = record.silence(pair, started.unwrap_or_default(), at);
         let has_just_resumed = record.last_event(by, &ProcessEventKind::Resumed, at) == Some(at);
         let paused = record.last_event(by, &ProcessEventKind::Paused, at);
         if has_just_resumed && silence.has_heard && paused <= Some(silence.since) {
@@ -198,7 +198,7 @@ fn interruption(record: &Record, sender: NodeId, silence: &Silence) -> Option<(O
         match event.kind {
             ProcessEventKind::Crashed => last = Some((Origin::SenderCrashed, event.at)),
             ProcessEventKind::Paused => last = Some((Origin::SenderPaused, event.at)),
-            ProcessEventKind::Restarted | ProcessEventKind::Resumed if event.at <= from => {
+            ProcessEventKind::Restarted(_) | ProcessEventKind::Resumed if event.at <= from => {
                 last = None;
             }
             _ => {}

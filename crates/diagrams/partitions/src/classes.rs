@@ -45,10 +45,10 @@ pub struct Classification {
 impl Classification {
     /// Returns `None` outside the paper's model, in which crashes are final and some node survives.
     pub fn of(input: &ReportInput<'_>) -> Option<Self> {
-        let (down, suspects) = (input.record.down(input.now), input.suspects());
+        let (down, suspects) = (input.record.down_at(input.now), input.suspects());
         let up = NodeSet::first(suspects.len()).minus(down);
         let mut events = input.record.events_until(input.now).iter();
-        if up.is_empty() || events.any(|it| it.kind == ProcessEventKind::Restarted) {
+        if up.is_empty() || events.any(|it| matches!(it.kind, ProcessEventKind::Restarted(_))) {
             return None;
         }
         let aware = |of| up.iter().filter(|by| suspects[by.index()].contains(of)).collect();

@@ -274,12 +274,7 @@ impl Account for Query<'_> {
 
     fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
         figure::linking::EXPORTS.require();
-        let at = self.at;
-        at.run.replay(&mut super::trace::Tracer {
-            names: at.params.names(),
-            method: at.params.method(),
-            each,
-        });
+        self.at.run.replay(&mut diagram_kit::trace::Tracer(self.at.params.clone(), each));
     }
 }
 

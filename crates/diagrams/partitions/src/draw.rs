@@ -91,7 +91,8 @@ impl Picture<'_> {
         } else {
             (Status::Running, tr!("node" => "up"))
         };
-        let restart = self.truth.record.last_event(node, &ProcessEventKind::Restarted, self.now());
+        let restart =
+            self.truth.record.last_event(node, &ProcessEventKind::Restarted(false), self.now());
         Node {
             target: RunTarget::Process(&node.to_string()).into(),
             name,

@@ -38,7 +38,7 @@ impl Finding {
         if params.raft {
             return Self::Leaders(input.won_elections().into_iter().cloned().collect());
         }
-        let (down, suspects) = (record.down(now), input.suspects());
+        let (down, suspects) = (record.down_at(now), input.suspects());
         if let Some(first) = input.suspicion_of_live_node() {
             let others = |it: SuspicionChange| suspects[it.by.index()].minus(down).len() - 1;
             let is_mistake = !input.predates_restart(first.pair());

@@ -172,7 +172,7 @@ impl GroundTruth<'_> {
     /// Returns the state of the direction `from` -> `to`.
     pub fn link_state(&self, (from, to): (NodeId, NodeId), now: Time) -> LinkState {
         let is_blocked =
-            self.record.blocked_links_at(now).is_some_and(|blocked| blocked.is_blocked(from, to));
+            self.record.blocked_at(now).is_some_and(|blocked| blocked.is_blocked(from, to));
         let in_fault_window =
             || self.network.fault_windows.iter().any(|window| window.covers((from, to), now));
         match self.network.fault((from, to), now) {
@@ -187,7 +187,7 @@ impl GroundTruth<'_> {
 
     /// Returns the processes that are down at `now`.
     pub fn down(&self, now: Time) -> NodeSet {
-        self.record.down(now)
+        self.record.down_at(now)
     }
 }
 

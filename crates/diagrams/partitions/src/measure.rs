@@ -220,7 +220,7 @@ pub fn explain_unnoticed(params: &Params, record: &Record, now: Time) -> Option<
     let observed = params.fault_duration.min(now.saturating_sub(params.fault_start));
     let is_partitioned = params.has_fault()
         && params.loss == Ratio::ONE
-        && record.heartbeats.has_failed_link(params.fault_start, params.fault_start + observed);
+        && record.has_failed_link(params.fault_start, params.fault_start + observed);
     let silence = if params.flap { params.duty.of(params.period).min(observed) } else { observed };
     if !is_partitioned || params.method() != Method::Fixed || params.timeout <= silence {
         return None;

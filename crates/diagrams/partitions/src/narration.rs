@@ -8,7 +8,7 @@ use super::beats::actors;
 use super::cause::{Diagnosis, has_heartbeats, pair_fact};
 use super::ground_truth::{FaultKind, LinkState};
 use super::params::HeartbeatChoice;
-use super::record::{ProcessEvent, ProcessEventKind, SuspicionChange};
+use super::record::{ProcessEvent, ProcessEventKind, RaftEvent, SuspicionChange};
 use super::report::ReportInput;
 use super::text;
 use diagram_kit::parts::text::list;
@@ -206,7 +206,7 @@ impl ReportInput<'_> {
                 ProcessEventKind::Paused => {
                     (CueKind::Pause, tr!("Node {node} pauses and falls silent."))
                 }
-                ProcessEventKind::Restarted => {
+                ProcessEventKind::Restarted(_) => {
                     (CueKind::Restart, tr!("Node {node} restarts and sends messages again."))
                 }
                 ProcessEventKind::Resumed => {
@@ -300,7 +300,7 @@ impl ReportInput<'_> {
         let (at, pair) = (change.at, change.pair());
         let (by, of) = text::ids(pair);
         // A list of suspects can also end a suspicion of its sender.
-        let has_arrived = self.record.heartbeats.last_arrival(pair, at, at).is_some();
+        let has_arrived = self.record.arrived_heartbeats(pair, at, at).next().is_some();
         if has_arrived
             && has_heartbeats(self.params, pair)
             && change.informant == Some(change.note.node)
@@ -326,7 +326,7 @@ impl ReportInput<'_> {
         };
         let (kind, truth) = if self.truth.down(at).contains(suspect) {
             (CueKind::CorrectSuspicion, tr!("Node {of} is really down."))
-        } else if self.record.is_paused(suspect, at) {
+        } else if self.record.paused_at(at).contains(suspect) {
             (CueKind::FalseSuspicion, tr!("But {of} is only paused."))
         } else {
             (CueKind::FalseSuspicion, tr!("But {of} is up."))
@@ -346,8 +346,8 @@ impl ReportInput<'_> {
             && self.truth.link_state((by, of), at) == LinkState::Good;
         let is_trusted = record.last_change((of, by), params.method(), params.length).is_none()
             && !self.truth.down(at).contains(of)
-            && !record.is_paused(of, at);
-        let (_, arrived) = record.heartbeats.last_arrival((of, by), change.at, at)?;
+            && !record.paused_at(at).contains(of);
+        let arrived = record.arrived_heartbeats((of, by), change.at, at).next_back()?.due;
         let applies = change.note.suspects && is_one_way && is_trusted;
         (applies && has_heartbeats(params, (of, by))).then(|| {
             let arrival = pair_fact(FactKind::HeartbeatArrived, (of, by)).with("at", arrived);
@@ -380,21 +380,25 @@ impl ReportInput<'_> {
     /// Returns the cue for an election that a node has `won`. It starts from the first election
     /// since the previous leader's, which may be that of another node.
     pub fn leader(&self, won: &ProcessEvent) -> Option<Cue> {
-        use ProcessEventKind::{BecameLeader, StartedElection, SteppedDown};
-        let (BecameLeader(term), node) = (&won.kind, text::id(won.node)) else { return None };
+        use RaftEvent::{BecameLeader, StartedElection, SteppedDown};
+        let (Some(BecameLeader(term)), node) = (won.kind.note(), text::id(won.node)) else {
+            return None;
+        };
         let earlier = self.record.events_until(won.at.saturating_sub(Time::us(1)));
-        let since = earlier.rsplit(|it| matches!(it.kind, BecameLeader(_))).next()?;
+        let since = earlier.rsplit(|it| matches!(it.kind.note(), Some(BecameLeader(_)))).next()?;
         let cue = |text| {
             Cue::new(CueKind::LeaderElected, won.at, text)
                 .about(actors([won.node]))
                 .named(tr!("{node} leads"))
         };
-        let Some(start) = since.iter().find(|it| matches!(it.kind, StartedElection(_))) else {
+        let Some(start) =
+            since.iter().find(|it| matches!(it.kind.note(), Some(StartedElection(_))))
+        else {
             return Some(cue(tr!("Now {node} leads term {term}.")));
         };
         let first = text::id(start.node);
         let deposed =
-            since.iter().find(|it| it.kind == SteppedDown && it.informant == Some(start.node));
+            since.iter().find(|it| it.kind.note() == Some(&SteppedDown(Some(start.node))));
         let outcome = match deposed.map(|it| text::id(it.node)) {
             _ if start.node == won.node => tr!("Now {node} leads term {term}."),
             Some(leader) => tr!(
@@ -404,7 +408,7 @@ impl ReportInput<'_> {
             None => tr!("It did not win. Node {node} won its own election in term {term}."),
         };
         let waiting_since = start.at.saturating_sub(self.params.election);
-        let cue = if self.record.heartbeats.has_heard_leader(start.node, waiting_since, start.at) {
+        let cue = if self.record.has_heard_leader(start.node, waiting_since, start.at) {
             cue(sentences(&tr!("Node {first} started an election."), &outcome))
         } else {
             let text = tr!("Node {first} heard no Raft leader and started an election.");

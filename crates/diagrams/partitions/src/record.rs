@@ -6,15 +6,17 @@
 use super::clocks::ClockLog;
 use super::cluster::{Cluster, Msg, Note, Timer};
 use super::ground_truth::{GroundTruth, LinkState};
-use super::heartbeats::HeartbeatLog;
+use super::heartbeats::Purpose;
 use super::params::Topic;
 use super::stages::{Stage, StageLog};
 use consistency::analysis::quality::{DetectorTrace, QualityOfService};
+use diagram_kit::record::{Event, EventKind, MessageLog, Position, RunRecord};
 use machine::{NodeId, NodeSet, Time};
 use protocols::detector::estimate::Method;
 use protocols::detector::monitor::{self, HeartbeatMonitor};
 use protocols::store::raft;
-use sim::{BlockedLinks, Network, Observer, Recorder, SimEvent, World};
+use sim::{Network, Observer, Recorder, SimEvent, World};
+use std::mem::discriminant;
 
 /// The data about a run that the verdicts and views need, in chronological order.
 #[derive(Clone, Default)]
@@ -24,21 +26,15 @@ pub struct Record {
     /// Indices into `changes` for each combination of detector, monitoring process and monitored
     /// process.
     by_pair: Vec<Vec<u32>>,
-    /// The set of crashed processes after each change, with the time of the change.
-    down_sets: Vec<(Time, NodeSet)>,
+    /// The faults and Raft's elections. Only a run that the reader sees also logs its heartbeats.
+    run: RunRecord<Purpose, RaftEvent>,
     /// For each detector, the first time it suspected a live process over a healthy link.
     pub first_false_alarm: [Option<Time>; 6],
-    /// Crashes, restarts, pauses and Raft elections.
-    pub events: Vec<ProcessEvent>,
     /// The suspicion levels for the selected pair, sampled a few times per heartbeat and at each
     /// peak.
     pub levels: Vec<SuspicionLevels>,
-    /// The manually disconnected links after each change, with the time of the change.
-    pub blocked_links: Vec<(Time, BlockedLinks)>,
     /// The number of heartbeats, SWIM messages and Raft messages sent in each [`SLOT`].
     pub sent: Vec<[u32; 3]>,
-    /// The heartbeats. Only a run that the reader sees logs them.
-    pub heartbeats: HeartbeatLog,
     /// The speeds of the clocks, which are logged together with the heartbeats.
     pub clocks: ClockLog,
     /// The states of the selected pair's heartbeats or timeouts, if they are the topic.
@@ -87,36 +83,20 @@ impl SuspicionChange {
     }
 }
 
-/// An event at one process.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ProcessEvent {
-    /// The time of the event.
-    pub at: Time,
-    /// The affected process.
-    pub node: NodeId,
-    /// The kind of event.
-    pub kind: ProcessEventKind,
-    /// The sender of the message that caused the event, or `None` if it had another cause.
-    pub informant: Option<NodeId>,
-}
-
+/// A fault, or an event of Raft, at one process.
+pub type ProcessEvent = Event<RaftEvent>;
 /// The kind of a [`ProcessEvent`].
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ProcessEventKind {
-    /// The process crashed.
-    Crashed,
-    /// The process restarted.
-    Restarted,
-    /// The process was paused.
-    Paused,
-    /// The process resumed.
-    Resumed,
+pub type ProcessEventKind = EventKind<RaftEvent>;
+
+/// The events of Raft that the diagram shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RaftEvent {
     /// The process started an election in this term.
     StartedElection(raft::Term),
     /// The process became the leader of this term.
     BecameLeader(raft::Term),
-    /// The process stepped down as leader.
-    SteppedDown,
+    /// The process stepped down as leader, because of this process's message or of none.
+    SteppedDown(Option<NodeId>),
 }
 
 /// The maximum number of processes.
@@ -127,13 +107,15 @@ fn pair_index((by, of): (NodeId, NodeId), method: Method) -> usize {
     (method as usize * NODES_MAX + by.index()) * NODES_MAX + of.index()
 }
 
-impl ProcessEventKind {
+impl RaftEvent {
     /// Converts a Raft event, or returns `None` if the diagram does not show it.
-    pub fn of_raft(note: raft::Note) -> Option<Self> {
+    pub fn of(note: raft::Note, informant: Option<NodeId>) -> Option<Self> {
         match note {
             raft::Note::StartedElection { term } => Some(Self::StartedElection(term)),
             raft::Note::BecameLeader { term } => Some(Self::BecameLeader(term)),
-            raft::Note::SteppedDown { .. } | raft::Note::Deposed { .. } => Some(Self::SteppedDown),
+            raft::Note::SteppedDown { .. } | raft::Note::Deposed { .. } => {
+                Some(Self::SteppedDown(informant))
+            }
             _ => None,
         }
     }
@@ -144,28 +126,24 @@ impl ProcessEventKind {
 pub fn is_visible(event: &SimEvent<'_, Cluster>) -> bool {
     match event {
         SimEvent::TimedOut(..) => false,
-        SimEvent::Noted(_, Note::Raft(note)) => ProcessEventKind::of_raft(*note).is_some(),
+        SimEvent::Noted(_, Note::Raft(note)) => RaftEvent::of(*note, None).is_some(),
         _ => true,
     }
 }
 
-impl Record {
-    /// Returns the process events up to and including `now`.
-    pub fn events_until(&self, now: Time) -> &[ProcessEvent] {
-        &self.events[..self.events.partition_point(|event| event.at <= now)]
-    }
+impl std::ops::Deref for Record {
+    type Target = RunRecord<Purpose, RaftEvent>;
 
+    fn deref(&self) -> &Self::Target {
+        &self.run
+    }
+}
+
+impl Record {
     /// Returns the time of a process's last event of one kind, up to and including `now`.
     pub fn last_event(&self, node: NodeId, kind: &ProcessEventKind, now: Time) -> Option<Time> {
-        let mut events = self.events_until(now).iter();
-        events.rfind(|event| event.node == node && event.kind == *kind).map(|event| event.at)
-    }
-
-    /// Returns true if a process is paused at `now`. A crash ends a pause.
-    pub fn is_paused(&self, node: NodeId, now: Time) -> bool {
-        let last = |kind| self.last_event(node, &kind, now);
-        last(ProcessEventKind::Paused)
-            > last(ProcessEventKind::Resumed).max(last(ProcessEventKind::Crashed))
+        let is_of_kind = |it: &ProcessEvent| discriminant(&it.kind) == discriminant(kind);
+        self.events_until(now).iter().rfind(|it| it.node == node && is_of_kind(it)).map(|it| it.at)
     }
 
     /// Returns the suspicion changes from `from` up to and including `now`.
@@ -175,29 +153,17 @@ impl Record {
         &self.changes[first..last.max(first)]
     }
 
-    /// Returns the manually disconnected links at `now`, or `None` before their first change.
-    pub fn blocked_links_at(&self, now: Time) -> Option<&BlockedLinks> {
-        let index = self.blocked_links.partition_point(|(at, _)| *at <= now);
-        index.checked_sub(1).map(|index| &self.blocked_links[index].1)
-    }
-
     /// Returns the periods in which a process was up, each as its start and its crash time, if any.
     pub fn up_periods(&self, node: NodeId) -> Vec<(Time, Option<Time>)> {
         let mut up_periods = vec![(Time::ZERO, None)];
         for event in self.events.iter().filter(|event| event.node == node) {
             match (&event.kind, up_periods.last_mut()) {
                 (ProcessEventKind::Crashed, Some((_, crashed_at))) => *crashed_at = Some(event.at),
-                (ProcessEventKind::Restarted, _) => up_periods.push((event.at, None)),
+                (ProcessEventKind::Restarted(_), _) => up_periods.push((event.at, None)),
                 _ => {}
             }
         }
         up_periods
-    }
-
-    /// Returns the processes that are down at `now`.
-    pub fn down(&self, now: Time) -> NodeSet {
-        let index = self.down_sets.partition_point(|(at, _)| *at <= now);
-        index.checked_sub(1).map_or(NodeSet::default(), |index| self.down_sets[index].1)
     }
 
     fn change_indices(&self, (by, of): (NodeId, NodeId), method: Method, now: Time) -> &[u32] {
@@ -243,28 +209,20 @@ impl Record {
         self.changes.push(change);
     }
 
-    /// Records a crash or a restart. A crash ends all suspicions that the process held.
-    fn set_liveness(&mut self, at: Time, node: NodeId, up: bool) {
-        let mut down = self.down(at);
-        if up {
-            down.remove(node);
-        } else {
-            down.insert(node);
-            for method in Method::ALL {
-                for of in self.suspects(node, method, (NODES_MAX, at)).iter() {
-                    let note = monitor::Note { method, node: of, suspects: false };
-                    let (reset_by_crash, informant) = (true, None);
-                    self.add_change(SuspicionChange {
-                        at,
-                        by: node,
-                        note,
-                        reset_by_crash,
-                        informant,
-                    });
-                }
+    /// Ends all suspicions that a process held when it crashed.
+    fn reset_suspicions(&mut self, at: Time, by: NodeId) {
+        for method in Method::ALL {
+            for of in self.suspects(by, method, (NODES_MAX, at)).iter() {
+                let note = monitor::Note { method, node: of, suspects: false };
+                self.add_change(SuspicionChange {
+                    at,
+                    by,
+                    note,
+                    reset_by_crash: true,
+                    informant: None,
+                });
             }
         }
-        self.down_sets.push((at, down));
     }
 
     /// Measures a detector's quality of service over the monitoring processes that are up at `now`.
@@ -284,11 +242,7 @@ impl Record {
         let mut quality = QualityOfService::default();
         let up_periods: Vec<_> =
             NodeSet::first(nodes).iter().map(|node| self.up_periods(node)).collect();
-        let is_up = |node: NodeId| {
-            let begun = up_periods[node.index()].iter().rfind(|(from, _)| *from <= now);
-            begun.is_some_and(|(_, crash)| crash.is_none_or(|at| at > now))
-        };
-        for by in NodeSet::first(nodes).iter().filter(|&by| is_up(by)) {
+        for by in NodeSet::first(nodes).minus(self.down_at(now)).iter() {
             for of in NodeSet::first(nodes).iter().filter(|&of| of != by && is_selected((by, of))) {
                 let changes = self.outputs((by, of), method, now);
                 let up_periods = &up_periods[of.index()];
@@ -339,8 +293,10 @@ pub struct RecordWriter {
 impl RecordWriter {
     /// Starts an empty record, which samples the suspicion levels of `pair`.
     pub fn new(detectors: HeartbeatMonitor, network: Network, pair: (NodeId, NodeId)) -> Self {
+        let mut record = Record::default();
+        record.run.messages = MessageLog::unlimited();
         Self {
-            record: Record::default(),
+            record,
             logs_heartbeats: false,
             lifecycle: None,
             informant: None,
@@ -352,17 +308,13 @@ impl RecordWriter {
         }
     }
 
-    fn add_event(&mut self, at: Time, node: NodeId, kind: ProcessEventKind) {
-        self.record.events.push(ProcessEvent { at, node, kind, informant: self.informant });
-    }
-
     fn add_change(&mut self, at: Time, by: NodeId, note: monitor::Note) {
         let truth = GroundTruth { network: &self.network, record: &self.record };
         let is_healthy = |link| truth.link_state(link, at) == LinkState::Good;
         let is_false_alarm = note.suspects
             && is_healthy((note.node, by))
             && is_healthy((by, note.node))
-            && !self.record.down(at).contains(note.node);
+            && !self.record.down_at(at).contains(note.node);
         if is_false_alarm {
             self.record.first_false_alarm[note.method as usize].get_or_insert(at);
         }
@@ -387,16 +339,6 @@ impl RecordWriter {
         }
         self.record.levels.push(current);
         self.previous_tick = Some((current, 0));
-    }
-
-    fn log_heartbeat(&mut self, at: Time, event: &SimEvent<'_, Cluster>) {
-        let log = &mut self.record.heartbeats;
-        match event {
-            SimEvent::Sent(flight) => log.add_sent(at, flight),
-            SimEvent::Arrived(flight) => log.add_arrived(at, flight),
-            SimEvent::Lost(flight, reason) => log.add_lost(at, flight, *reason, &self.network),
-            _ => {}
-        }
     }
 
     fn log_stage(&mut self, at: Time, topic: Topic, event: &SimEvent<'_, Cluster>) {
@@ -429,8 +371,10 @@ impl RecordWriter {
 
 impl Observer<Cluster> for RecordWriter {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster>) {
+        self.record.run.on_fault(at, event);
         if self.logs_heartbeats {
-            self.log_heartbeat(at, event);
+            let describe = |flight: &_| Some((None, Purpose::of(flight, &self.network)?));
+            self.record.run.messages.on_event(at, event, describe);
         }
         if let Some((topic, _)) = self.lifecycle {
             self.log_stage(at, topic, event);
@@ -449,29 +393,18 @@ impl Observer<Cluster> for RecordWriter {
             }
             SimEvent::Noted(by, Note::Detector(note)) => self.add_change(at, *by, *note),
             SimEvent::Noted(node, Note::Raft(note)) => {
-                if let Some(kind) = ProcessEventKind::of_raft(*note) {
-                    self.add_event(at, *node, kind);
+                if let Some(event) = RaftEvent::of(*note, self.informant) {
+                    self.record.run.note(at, *node, event);
                 }
             }
-            SimEvent::Crashed(node) => {
-                self.record.set_liveness(at, *node, false);
-                self.add_event(at, *node, ProcessEventKind::Crashed);
-            }
-            SimEvent::Restarted(node, _) => {
-                self.record.set_liveness(at, *node, true);
-                self.add_event(at, *node, ProcessEventKind::Restarted);
-            }
-            SimEvent::Paused(node) => self.add_event(at, *node, ProcessEventKind::Paused),
-            SimEvent::Resumed(node) => self.add_event(at, *node, ProcessEventKind::Resumed),
-            SimEvent::ConnectivityChanged(blocked_links) => {
-                self.record.blocked_links.push((at, (*blocked_links).clone()));
-            }
+            SimEvent::Crashed(node) => self.record.reset_suspicions(at, *node),
             _ => {}
         }
     }
 
     fn on_step(&mut self, world: &World<Cluster>, node: NodeId) {
         if self.logs_heartbeats {
+            self.record.run.messages.after_step();
             self.record.clocks.update(world);
         }
         let (by, of) = self.pair;
@@ -496,15 +429,12 @@ impl Observer<Cluster> for RecordWriter {
 #[derive(Clone)]
 pub struct RecordPosition {
     changes: usize,
-    events: usize,
+    run: Position,
     levels: usize,
-    blocked_links: usize,
     sent: usize,
-    heartbeats: usize,
     clocks: ClockLog,
     stages: usize,
     last_stage: (Stage, Option<u64>),
-    down_sets: usize,
     first_false_alarm: [Option<Time>; 6],
     /// The message counts of the slot that was being filled.
     slot: Option<[u32; 3]>,
@@ -518,15 +448,12 @@ impl Recorder<Cluster> for RecordWriter {
         let record = &self.record;
         RecordPosition {
             changes: record.changes.len(),
-            events: record.events.len(),
+            run: record.run.position(),
             levels: record.levels.len(),
-            blocked_links: record.blocked_links.len(),
             sent: record.sent.len(),
-            heartbeats: record.heartbeats.position(),
             clocks: record.clocks.clone(),
             stages: record.stages.entries.len(),
             last_stage: record.stages.last,
-            down_sets: record.down_sets.len(),
             first_false_alarm: record.first_false_alarm,
             slot: record.sent.last().copied(),
             previous_tick: self.previous_tick,
@@ -534,20 +461,16 @@ impl Recorder<Cluster> for RecordWriter {
     }
 
     fn rewind_to(&mut self, position: &RecordPosition) {
-        let RecordPosition { changes, events, levels, blocked_links, sent, down_sets, .. } =
-            *position;
+        let RecordPosition { changes, levels, sent, .. } = *position;
         let record = &mut self.record;
         record.changes.truncate(changes);
         for indices in &mut record.by_pair {
             indices.truncate(indices.partition_point(|index| (*index as usize) < changes));
         }
-        record.down_sets.truncate(down_sets);
         record.first_false_alarm = position.first_false_alarm;
-        record.events.truncate(events);
+        record.run.rewind_to(&position.run);
         record.levels.truncate(levels);
-        record.blocked_links.truncate(blocked_links);
         record.sent.truncate(sent);
-        record.heartbeats.rewind_to(position.heartbeats);
         record.clocks.clone_from(&position.clocks);
         record.stages.entries.truncate(position.stages);
         record.stages.last = position.last_stage;

@@ -6,7 +6,7 @@
 use super::cause::Diagnosis;
 use super::ground_truth::{FaultKind, GroundTruth, LinkState};
 use super::params::Params;
-use super::record::{ProcessEvent, ProcessEventKind, Record};
+use super::record::{ProcessEvent, ProcessEventKind, RaftEvent, Record};
 use super::text;
 use consistency::analysis::quality::{DetectorTrace, QualityOfService, is_suspected_at};
 use consistency::analysis::statistics::mean;
@@ -189,17 +189,22 @@ impl ReportInput<'_> {
 
     /// Returns the event in which the latest leader crashed or stepped down.
     pub fn leader_loss(&self) -> Option<&ProcessEvent> {
-        use ProcessEventKind::{BecameLeader, Crashed, SteppedDown};
+        use diagram_kit::record::EventKind::{Crashed, Noted};
         let events = self.record.events_until(self.now);
-        let won = events.iter().rposition(|it| matches!(it.kind, BecameLeader(_)))?;
+        let won =
+            events.iter().rposition(|it| matches!(it.kind, Noted(RaftEvent::BecameLeader(_))))?;
         let mut own = events[won..].iter().filter(|it| it.node == events[won].node);
-        own.find(|it| matches!(it.kind, Crashed | SteppedDown))
+        own.find(|it| matches!(it.kind, Crashed | Noted(RaftEvent::SteppedDown(_))))
     }
 
     /// Returns the events up to the playhead in which a node became the leader.
     pub fn won_elections(&self) -> Vec<&ProcessEvent> {
         let events = self.record.events_until(self.now).iter();
-        events.filter(|event| matches!(event.kind, ProcessEventKind::BecameLeader(_))).collect()
+        events
+            .filter(|event| {
+                matches!(event.kind, ProcessEventKind::Noted(RaftEvent::BecameLeader(_)))
+            })
+            .collect()
     }
 
     /// Counts the elections that started between `from` and the playhead.
@@ -207,7 +212,8 @@ impl ReportInput<'_> {
         let events = self.record.events_until(self.now).iter();
         events
             .filter(|event| {
-                event.at >= from && matches!(event.kind, ProcessEventKind::StartedElection(_))
+                event.at >= from
+                    && matches!(event.kind, ProcessEventKind::Noted(RaftEvent::StartedElection(_)))
             })
             .count()
     }
@@ -312,11 +318,10 @@ impl ReportInput<'_> {
             && params.flap
             && params.loss >= Ratio::percent(90)
             && params.fault_duration >= three_periods;
-        let had_leader = self
-            .record
-            .events_until(fault_start)
-            .iter()
-            .any(|event| matches!(event.kind, ProcessEventKind::BecameLeader(_)));
+        let had_leader =
+            self.record.events_until(fault_start).iter().any(|event| {
+                matches!(event.kind, ProcessEventKind::Noted(RaftEvent::BecameLeader(_)))
+            });
         is_severe
             && had_leader
             && self.now >= fault_start + three_periods
@@ -346,8 +351,10 @@ impl ReportInput<'_> {
         for event in &self.record.events {
             let kind = match event.kind {
                 ProcessEventKind::Crashed => MarkKind::Crash,
-                ProcessEventKind::Restarted => MarkKind::Restart,
-                ProcessEventKind::BecameLeader(_) if event.at >= next_mark_from => {
+                ProcessEventKind::Restarted(_) => MarkKind::Restart,
+                ProcessEventKind::Noted(RaftEvent::BecameLeader(_))
+                    if event.at >= next_mark_from =>
+                {
                     next_mark_from = event.at + min_gap;
                     MarkKind::Election
                 }

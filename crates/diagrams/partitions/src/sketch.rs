@@ -83,7 +83,7 @@ fn repeated_span(input: &ReportInput<'_>, setup: &Setup<Cluster>) -> (Time, Time
     let context = params.heartbeat * CONTEXT_BEATS;
     let outcome = match times.find(|at| is_suspected_at(&outputs, *at) == expects_suspicion) {
         Some(reaction) => reaction,
-        None if record.down(end).contains(params.pair().1) => end,
+        None if record.down_at(end).contains(params.pair().1) => end,
         None => due + params.extra_delay + context,
     };
     (first.saturating_sub(context), outcome.min(end))

@@ -1,7 +1,7 @@
 //! Names and descriptions of detectors, events and messages.
 
 use super::cluster::Msg;
-use super::record::{ProcessEvent, ProcessEventKind, SuspicionChange};
+use super::record::{ProcessEvent, ProcessEventKind, RaftEvent, SuspicionChange};
 use figure::names::node::marked;
 use i18n::tr;
 use machine::NodeId;
@@ -72,14 +72,21 @@ pub fn process_event(node: NodeId, kind: &ProcessEventKind) -> String {
     let node = id(node);
     match kind {
         ProcessEventKind::Crashed => tr!("{node} crashes"),
-        ProcessEventKind::Restarted => tr!("{node} restarts"),
+        ProcessEventKind::Restarted(_) => tr!("{node} restarts"),
         ProcessEventKind::Paused => tr!("{node} is paused"),
         ProcessEventKind::Resumed => tr!("{node} resumes"),
-        ProcessEventKind::StartedElection(term) => {
+        ProcessEventKind::Noted(RaftEvent::StartedElection(term)) => {
             tr!("{node} starts an election in term {term}")
         }
-        ProcessEventKind::BecameLeader(term) => tr!("{node} leads term {term}"),
-        ProcessEventKind::SteppedDown => tr!("{node} steps down"),
+        ProcessEventKind::Noted(RaftEvent::BecameLeader(term)) => tr!("{node} leads term {term}"),
+        ProcessEventKind::Noted(RaftEvent::SteppedDown(_)) => tr!("{node} steps down"),
+        ProcessEventKind::Held(to) => {
+            tr!("messages from {name} to {to} are held", name = node, to = id(*to))
+        }
+        ProcessEventKind::Released(to) => {
+            tr!("messages from {name} to {to} are released", name = node, to = id(*to))
+        }
+        ProcessEventKind::ConnectivityChanged => tr!("links changed manually").to_owned(),
     }
 }
 

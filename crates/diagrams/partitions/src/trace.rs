@@ -1,62 +1,61 @@
-//! The complete event trace of a run. Only exports use it, so it is not compiled into the web page.
+//! The wording of a run's trace. Only exports use it, so it is not compiled into the web page.
 
-use super::cluster::{Cluster, Note};
-use super::record::ProcessEventKind;
-use diagram_kit::parts::text as common;
-use diagram_kit::{facts, trace};
+use super::cluster::{Cluster, Msg, Note};
+use super::params::Params;
+use super::record::RaftEvent;
+use diagram_kit::facts;
+use diagram_kit::trace::{Wording, usual_text};
 use figure::{TraceEvent, TraceKind};
-use machine::{NodeId, Time};
+use machine::NodeId;
 use protocols::detector::estimate::Method;
-use sim::{NodeNames, Observer, SimEvent};
+use sim::{InFlightMessage, NodeNames, SimEvent};
 
-/// An observer that converts simulator events into trace events.
-pub struct Tracer<'a> {
-    /// The naming scheme for processes.
-    pub names: NodeNames,
-    /// The detector whose suspicions are traced. The verdicts and metrics use the same one.
-    pub method: Method,
-    /// The callback that receives each trace event.
-    pub each: &'a mut dyn FnMut(&TraceEvent),
-}
+impl Wording<Cluster> for Params {
+    fn names(&self) -> NodeNames {
+        Self::names(self)
+    }
 
-impl Observer<Cluster> for Tracer<'_> {
-    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster>) {
-        let convert = |text| trace::convert(at, event, text, &|node| node.to_string());
-        let of_process = |node, kind| convert(process_event(node, &kind));
-        let traced = match *event {
-            SimEvent::Sent(flight) | SimEvent::Arrived(flight) | SimEvent::Lost(flight, _) => {
-                convert(flight.msg.to_string())
-            }
-            // Skip timers, because the detectors tick thirty times per heartbeat.
-            SimEvent::TimedOut(..) | SimEvent::Held(_) | SimEvent::Released(_) => return,
-            SimEvent::Noted(_, Note::Detector(note)) if note.method != self.method => return,
-            SimEvent::Noted(by, &Note::Detector(note)) => {
+    fn payload(&self, flight: &InFlightMessage<Msg>) -> String {
+        flight.msg.to_string()
+    }
+
+    fn note(&self, node: NodeId, note: &Note) -> Option<String> {
+        Some(match note {
+            // The verdicts and the metrics use the same detector.
+            Note::Detector(note) if note.method != self.method() => return None,
+            Note::Detector(note) => {
                 let verb = if note.suspects { "suspects" } else { "trusts" };
-                let mut traced =
-                    convert(format!("{by} {verb} {} ({})", note.node, method(note.method)));
+                format!("{node} {verb} {} ({})", note.node, method(note.method))
+            }
+            Note::Raft(note) => match RaftEvent::of(*note, None) {
+                Some(RaftEvent::StartedElection(term)) => {
+                    format!("{node} starts an election in term {term}")
+                }
+                Some(RaftEvent::BecameLeader(term)) => format!("{node} leads term {term}"),
+                Some(RaftEvent::SteppedDown(_)) => format!("{node} steps down"),
+                None => format!("{node} {note:?}"),
+            },
+        })
+    }
+
+    fn text(&self, event: &SimEvent<'_, Cluster>) -> Option<String> {
+        match event {
+            // Skip timers, because the detectors tick thirty times per heartbeat.
+            SimEvent::TimedOut(..) => None,
+            SimEvent::ConnectivityChanged(_) => Some("links changed manually".to_owned()),
+            _ => usual_text(self, event),
+        }
+    }
+
+    fn with_facts(&self, mut traced: TraceEvent, event: &SimEvent<'_, Cluster>) -> TraceEvent {
+        match *event {
+            SimEvent::Noted(_, Note::Detector(note)) => {
                 traced.kind = if note.suspects { TraceKind::Suspected } else { TraceKind::Trusted };
                 traced.with_details([facts::suspicion(note.suspects, note.node)])
             }
-            SimEvent::Noted(node, Note::Raft(note)) => {
-                let traced = match ProcessEventKind::of_raft(*note) {
-                    Some(kind) => of_process(node, kind),
-                    None => convert(format!("{node} {note:?}")),
-                };
-                traced.with_details(facts::raft(note))
-            }
-            SimEvent::Crashed(node) => of_process(node, ProcessEventKind::Crashed),
-            SimEvent::Restarted(node, _) => of_process(node, ProcessEventKind::Restarted),
-            SimEvent::Paused(node) => of_process(node, ProcessEventKind::Paused),
-            SimEvent::Resumed(node) => of_process(node, ProcessEventKind::Resumed),
-            SimEvent::ConnectivityChanged(blocked) => convert("links changed manually".to_owned())
-                .with_details([facts::network(self.names, blocked)]),
-            SimEvent::HoldChanged { .. } => convert(String::new()),
-            SimEvent::Ineffective(missed) => {
-                let intervention = common::intervention_in_trace(self.names, missed);
-                convert(format!("not possible then: {intervention}"))
-            }
-        };
-        (self.each)(&traced);
+            SimEvent::Noted(_, Note::Raft(note)) => traced.with_details(facts::raft(note)),
+            _ => traced,
+        }
     }
 }
 
@@ -69,20 +68,5 @@ fn method(method: Method) -> &'static str {
         Method::Normal => "phi, normal",
         Method::Exponential => "phi, exponential",
         Method::Swim => "SWIM",
-    }
-}
-
-/// Describes an event at `node` in a trace.
-fn process_event(node: NodeId, kind: &ProcessEventKind) -> String {
-    match kind {
-        ProcessEventKind::Crashed => format!("{node} crashes"),
-        ProcessEventKind::Restarted => format!("{node} restarts"),
-        ProcessEventKind::Paused => format!("{node} is paused"),
-        ProcessEventKind::Resumed => format!("{node} resumes"),
-        ProcessEventKind::StartedElection(term) => {
-            format!("{node} starts an election in term {term}")
-        }
-        ProcessEventKind::BecameLeader(term) => format!("{node} leads term {term}"),
-        ProcessEventKind::SteppedDown => format!("{node} steps down"),
     }
 }

@@ -30,12 +30,11 @@ pub use lanes::Lanes;
 pub use legend::LEGEND;
 pub use narrator::Narrator;
 pub use record::{
-    ConsensusRun, DECIDED, EventKind, FirstMessage, MessageEvent, MessageEventKind, Record,
-    RecordWriter, RecordedEvent, Recurrence, Step, VALID,
+    ConsensusRun, DECIDED, EventKind, Record, RecordWriter, RecordedEvent, Recurrence, Step, VALID,
+    headline_without_survivors,
 };
 pub use sketch::{NodeAt, SketchStyle, SketchedConsensus, erase_others};
 pub use terms::{DecisionTerm, RoundTerm};
-pub use trace::Tracer;
 
 /// A consensus protocol that a diagram can record, describe and draw.
 pub trait ObservableConsensus: Consensus<State: Display, Msg: Display> + 'static {

@@ -35,7 +35,7 @@ pub fn consensus(note: consensus::Note) -> Option<Fact> {
         Note::Decided(value) => Fact::new(FactKind::Decide).with("value", value),
         Note::Suspects(peer) => suspicion(true, peer),
         Note::Trusts(peer) => suspicion(false, peer),
-        Note::Stable(_) => return None,
+        Note::Stable(_) | Note::Ignored(..) => return None,
     })
 }
 

@@ -16,7 +16,7 @@ pub use messages::{LoggedMessage, MessageLog};
 pub use requests::{Attempt, RequestLog};
 
 use machine::{Machine, NodeId, NodeSet, Time};
-use sim::{BlockedLinks, SimEvent};
+use sim::{BlockedLinks, Observer, Recorder, SimEvent};
 
 /// The messages, the faults and the requests of a run, each in time order.
 #[derive(Clone, Debug)]
@@ -112,5 +112,32 @@ impl<P, N, R> RunRecord<P, N, R> {
         self.blocked_links.truncate(position.blocked_links);
         self.first_fault = position.first_fault;
         self.stopped.truncate(position.stopped);
+    }
+}
+
+/// A short run needs no writer of its own: the record keeps its messages and its notes whole.
+impl<M: Machine> Observer<M> for RunRecord<M::Msg, M::Note> {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, M>) {
+        self.on_fault(at, event);
+        self.messages.on_event(at, event, |flight| Some((None, flight.msg.clone())));
+        if let SimEvent::Noted(node, note) = *event {
+            self.note(at, node, note.clone());
+        }
+    }
+
+    fn on_step(&mut self, _: &sim::World<M>, _: NodeId) {
+        self.messages.after_step();
+    }
+}
+
+impl<M: Machine> Recorder<M> for RunRecord<M::Msg, M::Note> {
+    type Position = Position;
+
+    fn position(&self) -> Position {
+        Self::position(self)
+    }
+
+    fn rewind_to(&mut self, position: &Position) {
+        Self::rewind_to(self, position);
     }
 }

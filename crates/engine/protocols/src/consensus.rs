@@ -58,6 +58,8 @@ pub enum Note {
     Trusts(NodeId),
     /// The checkpoint after this number of requests becomes stable.
     Stable(u32),
+    /// The process does not count this node's vote in this round, because it has enough votes.
+    Ignored(NodeId, u32),
     /// The process makes its final decision.
     Decided(Bit),
 }
@@ -80,6 +82,7 @@ impl Display for Note {
             Self::Suspects(node) => write!(f, "suspects {node}"),
             Self::Trusts(node) => write!(f, "trusts {node}"),
             Self::Stable(number) => write!(f, "has stable checkpoint #{number}"),
+            Self::Ignored(node, round) => write!(f, "ignores {node}'s vote in round {round}"),
             Self::Decided(value) => write!(f, "decides {value}"),
         }
     }

@@ -38,7 +38,7 @@ impl Query<'_> {
     fn ignored(&self) -> usize {
         let deliveries = begun(self.at.run, self.at.now).iter().flat_map(|it| &it.deliveries);
         deliveries
-            .filter(|it| it.ending == Some(Ending::Ignored) && it.ended <= self.at.now)
+            .filter(|it| it.purpose.ending == Some(Ending::Ignored) && it.due <= self.at.now)
             .count()
     }
 
@@ -56,7 +56,8 @@ impl Query<'_> {
     fn fair(&self) -> Verdict {
         let rounds = begun(self.at.run, self.at.now);
         let mut due = rounds[..rounds.len().saturating_sub(2)].iter().flat_map(|it| &it.deliveries);
-        let is_fair = due.all(|it| it.ended <= self.at.now && it.ending != Some(Ending::Lost));
+        let is_fair =
+            due.all(|it| it.due <= self.at.now && it.purpose.ending != Some(Ending::Lost));
         let status = if is_fair { VerdictStatus::Holds } else { VerdictStatus::Violated };
         let reason =
             tr!("A late vote arrives too, and every running voter takes part in every round.");
@@ -70,7 +71,8 @@ impl Query<'_> {
             let Some(own) = rounds.ballots(round)[voter.index()] else {
                 return tr!("crashed").to_owned();
             };
-            let heard = round.counted_by(voter).filter(|it| it.ended <= now).map(|it| it.value);
+            let heard =
+                round.counted_by(voter).filter(|it| it.due <= now).map(|it| it.purpose.value);
             let votes = series([own].into_iter().chain(heard).map(bit).collect());
             match round.results[voter.index()].filter(|(at, _)| *at <= now) {
                 Some((at, value)) if rounds.decision(voter, at).is_some() => {
@@ -167,8 +169,7 @@ impl Account for Query<'_> {
 
     fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
         figure::linking::EXPORTS.require();
-        let (narrator, names) = (self.at.run.narrator(), sim::NodeNames { servers: 4, nodes: 4 });
-        narrator.run.replay(&mut diagram_kit::agreement::Tracer { narrator, names, each });
+        self.at.run.narrator().trace(each);
     }
 }
 

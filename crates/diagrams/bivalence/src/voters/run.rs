@@ -12,7 +12,7 @@ use figure::run::{Run, SimRun};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use params::Warning;
-use protocols::consensus::voters::{Rule, VOTERS, Voters, Votes};
+use protocols::consensus::voters::{Rule, VOTERS, Vote, Voters, Votes};
 use scene::{Color, number};
 use sim::{Delay, Input, Intervention, Network, Setup, World};
 
@@ -123,11 +123,10 @@ impl VotingRun {
     /// Computes a run.
     pub fn new(game: Game, moves: Vec<Move>) -> Self {
         let (setup, end) = game.setup(&moves);
-        let mut writer = RecordWriter::new(game.voters.inputs.map(Some).into(), NodeSet::default());
-        writer.traffic = Some(Vec::new());
-        let mut simulation = SimRun::new(setup, end, end, writer);
+        let writer = RecordWriter::new(game.voters.inputs.map(Some).into(), NodeSet::default());
+        let mut simulation = SimRun::new(setup, end, end, writer.logging(|_| true));
         while Run::work(&mut simulation, u32::MAX) {}
-        let rounds = Rounds::of(simulation.record(), game.voters.rule, LATENCY);
+        let rounds = Rounds::of::<Voters>(&simulation.record().record, game.voters.rule, LATENCY);
         Self { game, moves, simulation, rounds }
     }
 
@@ -137,7 +136,7 @@ impl VotingRun {
     }
 
     /// Returns the record of the decisions and the crashes.
-    pub fn record(&self) -> &Record {
+    pub fn record(&self) -> &Record<Vote> {
         &self.simulation.record().record
     }
 

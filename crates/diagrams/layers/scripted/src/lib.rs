@@ -100,13 +100,13 @@ pub trait ScriptedRun: Run<Notation = NodeNames> {
     fn menu(&self, target: &Target) -> Vec<MenuItem>;
 }
 
-impl<S: Script> ScriptedRun for SimRun<S, Journal<S::Note>> {
+impl<S: Script> ScriptedRun for SimRun<S, Journal<S>> {
     fn fingerprint(&self) -> Fingerprint {
         self.message_fingerprint()
     }
 
     fn outcome(&self, now: Time) -> Box<dyn Outcome> {
-        Box::new(self.setup().machine.conclusion(self.record().notes(now)))
+        Box::new(self.setup().machine.conclusion(&journal::notes(self.record(), now)))
     }
 
     fn account(&self, now: Time) -> Box<dyn Account + '_> {
@@ -125,8 +125,8 @@ fn start<S: Script>(
     events: u64,
 ) -> Box<dyn ScriptedRun> {
     (setup.inputs, setup.limits.events) = (inputs, events);
-    let run = SimRun::new(setup, STEP * params.length, STEP, Journal::<S::Note>::new());
-    Box::new(run.ending_after(STEP, |journal| Some(journal.last_event)))
+    let run = SimRun::new(setup, STEP * params.length, STEP, Journal::<S>::default());
+    Box::new(run.ending_after(STEP, journal::last_event))
 }
 
 /// Returns the name of a process, as its lane shows it.

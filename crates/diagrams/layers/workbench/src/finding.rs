@@ -4,7 +4,7 @@ use crate::stall::Stall;
 use crate::subjects::commit::{Period, manual, obstacle_cause};
 use crate::subjects::vote::Deadlock;
 use crate::{Workbench, list};
-use diagram_kit::agreement::{DECIDED, Record};
+use diagram_kit::agreement::{DECIDED, headline_without_survivors};
 use figure::run::Run as _;
 use figure::{
     Cause, Cure, Explanation, FactKind, Headline, Outcome, OutcomeKind, Reason, RunTarget, Tone,
@@ -124,7 +124,7 @@ impl Outcome for WorkbenchOutcome<'_> {
                 Headline::new(Tone::Measured, tr!("Share of the blocks"), sentence)
             }
             Finding::Violated => (bench.subject().violation_headline)(bench, verdict),
-            Finding::AllCrashed => Record::headline_without_survivors(),
+            Finding::AllCrashed => headline_without_survivors(),
             Finding::NotStarted => {
                 Headline::new(Tone::Measured, tr!("Not started"), manual::not_started())
             }

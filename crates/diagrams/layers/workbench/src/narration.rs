@@ -12,7 +12,7 @@ use figure::{Cause, Cue, CueKind, Fact, FactKind, sentences};
 use i18n::{tr, translate};
 use layers_shared::STEP;
 use layers_shared::params::{ByzantineBehaviour, QuorumSize};
-use machine::{NodeId, NodeSet, Ratio, Time};
+use machine::{NodeSet, Ratio, Time};
 
 /// Returns the cause that blames the setting with this key.
 pub(super) fn unsafe_setting(key: &str, sentence: &str) -> Cause {
@@ -32,20 +32,20 @@ impl Workbench<'_> {
             | "{count} processes take part." % node_count(self.params));
         let mut cues =
             vec![Cue::new(CueKind::Start, Time::ZERO, opening).because(self.byzantine_cause())];
-        for (first, msg) in narrator.first_messages(self.now) {
-            let (name, label) = (marked(first.sender), message_label(msg));
+        for first in narrator.first_messages(self.now) {
+            let (name, label) = (marked(first.from), message_label(&first.msg));
             let (at, text) = if first.sent == Time::ZERO {
                 // The opening sentence is read while the first messages start on their way. However
                 // slow they are, their own sentence precedes the next event.
-                let events = narrator.record().events.iter().filter(|it| {
-                    it.at > Time::ZERO || (it.node == first.sender && it.kind == EventKind::Crashed)
+                let events = narrator.record().state_changes(Time::MAX).filter(|it| {
+                    it.at > Time::ZERO || (it.node == first.from && it.kind == EventKind::Crashed)
                 });
                 let limit = events.map(|it| it.at).fold(first.due.min(STEP), Time::min);
                 (limit / 3, tr!("{name} has sent “{label}”."))
             } else {
                 (first.sent, tr!("{name} sends “{label}”."))
             };
-            let text = sentences(&text, translate(message_purpose(msg)));
+            let text = sentences(&text, translate(message_purpose(&first.msg)));
             cues.push(Cue::new(CueKind::FirstMessage, at, text).until(first.due));
         }
         cues.append(&mut narrator.event_cues(self.now));
@@ -120,15 +120,8 @@ impl Workbench<'_> {
 
     /// Names those of `nodes` that are paused at `self.now`.
     pub(super) fn pause_cause(self, nodes: NodeSet) -> Option<Cause> {
-        let record = self.narrator().record();
-        let is_paused = |node: &NodeId| {
-            let last = record.pauses.iter().rfind(|(at, it, _)| it == node && *at <= self.now);
-            // A crash ends a pause.
-            let mut events = record.events_until(self.now).iter();
-            let crash = events.rfind(|it| it.node == *node && it.kind == EventKind::Crashed);
-            last.is_some_and(|&(at, _, is_paused)| is_paused && crash.is_none_or(|it| it.at < at))
-        };
-        let nodes: NodeSet = nodes.iter().filter(is_paused).collect();
+        let paused = self.narrator().record().paused_at(self.now);
+        let nodes: NodeSet = nodes.iter().filter(|node| paused.contains(*node)).collect();
         let names = list(nodes);
         let sentence = tr!("{names} is still paused." | "{names} are still paused." % nodes.len());
         (!nodes.is_empty())

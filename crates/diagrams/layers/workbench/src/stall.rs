@@ -4,6 +4,7 @@
 
 use crate::narration::unsafe_setting;
 use crate::{Workbench, ids, list};
+use diagram_kit::agreement::EventKind;
 use figure::run::Run as _;
 use figure::{Cause, Fact, FactKind};
 use i18n::tr;
@@ -40,8 +41,13 @@ impl Workbench<'_> {
         // The frontier is the final state once the run is computed.
         self.run.known_end()?;
         let (record, world) = (self.narrator().record(), self.run.frontier());
-        let changes =
-            record.events.iter().map(|it| it.at).chain(record.pauses.iter().map(|(at, ..)| *at));
+        let is_of_network = |kind: &EventKind| {
+            matches!(
+                kind,
+                EventKind::ConnectivityChanged | EventKind::Held(_) | EventKind::Released(_)
+            )
+        };
+        let changes = record.events.iter().filter(|it| !is_of_network(&it.kind)).map(|it| it.at);
         let since = changes.fold(record.silent_since()?, Time::max);
         // A paused process may have messages that it has not sent or handled yet.
         let has_pause = NodeSet::first(world.size()).iter().any(|it| world.paused(it));

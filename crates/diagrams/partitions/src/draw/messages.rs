@@ -88,8 +88,7 @@ pub fn transits(
     let mut transits: Vec<Transit> = flights.collect();
     let interval = if is_swim { params.swim_period } else { params.heartbeat };
     let recently = (now.saturating_sub(interval * LOSS_INTERVALS), now);
-    let last =
-        picture.truth.record.heartbeats.transits((to, from), params.method(), recently).next_back();
+    let last = picture.truth.record.transits((to, from), params.method(), recently).next_back();
     let is_key = |it: &Transit| scene.beat.key_messages.contains(&RunTarget::Message(it.id).into());
     // A token would cover the zigzag of a link that fails in one direction.
     let is_one_way =
@@ -98,16 +97,9 @@ pub fn transits(
         if is_one_way || transits.iter().any(is_key) { Role::Watched } else { Role::Followed };
     let state = |at: Time| picture.truth.link_state(ends, at.min(params.length - Time::us(1)));
     let is_sending = !picture.truth.down(now).contains(from);
-    let lost = last.filter(|it| it.loss.is_some() && is_sending && state(it.sent) == state(now));
-    transits.extend(lost.map(|it| Transit {
-        id: it.id,
-        ends,
-        sent: it.sent,
-        ended: it.ended,
-        loss: it.loss,
-        role,
-        symbol,
-    }));
+    let lost = last
+        .filter(|it| crate::heartbeats::is_lost(it) && is_sending && state(it.sent) == state(now));
+    transits.extend(lost.map(|it| Transit { role, ..it.followed(symbol) }));
     transits
 }
 

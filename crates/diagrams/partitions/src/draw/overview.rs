@@ -315,10 +315,9 @@ impl Timeline<'_> {
                 && record.last_change(pair, method, at).is_none_or(|it| !it.note.suspects)
         };
         let lost = record
-            .heartbeats
             .transits(pair, method, period)
-            .filter(|it| it.loss.is_some() && is_trusted(it.ended));
-        let mut xs: Vec<f32> = lost.map(|it| self.scale.x(it.ended.as_us())).collect();
+            .filter(|it| crate::heartbeats::is_lost(it) && is_trusted(it.due));
+        let mut xs: Vec<f32> = lost.map(|it| self.scale.x(it.due.as_us())).collect();
         xs.dedup_by(|next, kept| *next - *kept < CROSS_WIDTH / 2.0);
         for x in xs {
             cross(scene, Point::new(x, y));
@@ -330,9 +329,9 @@ impl Timeline<'_> {
     fn draw_heartbeats(&self, y: f32, curve: &[Point], line: Rect, scene: &mut Scene) {
         let (picture, from) = (self.picture, Time::us(self.scale.from_us));
         let arrivals =
-            picture.truth.record.heartbeats.arrivals(picture.params.pair(), from, picture.now());
+            picture.truth.record.arrived_heartbeats(picture.params.pair(), from, picture.now());
         let is_sparse = self.scale.x((from + picture.params.heartbeat).as_us()) - line.x > 5.0;
-        let mut marks = arrivals.map(|at| Point::new(self.scale.x(at.as_us()), y)).peekable();
+        let mut marks = arrivals.map(|it| Point::new(self.scale.x(it.due.as_us()), y)).peekable();
         let has_heartbeats = marks.peek().is_some();
         for at in marks.take_while(|_| is_sparse) {
             scene.circle(at, (line.w / 200.0).clamp(2.0, 3.0), Style::fill(Color::Green));

@@ -7,7 +7,7 @@ use figure::{Cause, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeSet, Time};
 
-impl Record {
+impl<Msg> Record<Msg> {
     /// Returns the crashes up to `now` as the cause `crashed`, if there are any. It also names the
     /// processes that have restarted.
     pub fn crash_cause(&self, now: Time) -> Option<Cause> {

@@ -1,7 +1,7 @@
 //! The cues that narrate any consensus run: its rounds, faults and decisions.
 
 use super::notation::bit;
-use super::{EventKind, FirstMessage, Narrator, ObservableConsensus};
+use super::{EventKind, Narrator, ObservableConsensus};
 use crate::parts::text::list;
 use figure::names::node::marked;
 use figure::sentences;
@@ -10,7 +10,7 @@ use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Note;
 use scene::Target;
-use sim::NodeNames;
+use sim::{InFlightMessage, NodeNames};
 
 /// The number of new rounds that are narrated.
 const ROUNDS_MAX: usize = 3;
@@ -25,10 +25,10 @@ pub fn actor(node: NodeId) -> Target {
 }
 
 impl<'a, P: ObservableConsensus> Narrator<'a, P> {
-    /// Returns the first message with each purpose up to `now`, and its content.
-    pub fn first_messages(self, now: Time) -> impl Iterator<Item = (&'a FirstMessage, &'a P::Msg)> {
-        let all = self.record().first_messages.iter().zip(&self.run.record().first_contents);
-        all.filter(move |(first, _)| first.sent <= now)
+    /// Returns the first message with each purpose up to `now`.
+    pub fn first_messages(self, now: Time) -> impl Iterator<Item = &'a InFlightMessage<P::Msg>> {
+        let all = self.record().first_messages.iter().map(|(_, first)| first);
+        all.filter(move |first| first.sent <= now)
     }
 
     /// Returns the cues for the changes of the network and for the pauses up to `now`.
@@ -55,14 +55,18 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
                 .named(tr!("links cut")),
             }
         });
-        let pauses = record.pauses.iter().map(|&(at, node, is_paused)| {
-            let name = marked(node);
-            let cue = match is_paused {
-                true => Cue::new(CueKind::Pause, at, tr!("{name} is paused, and falls silent."))
-                    .named(tr!("pause")),
-                false => Cue::new(CueKind::Resume, at, tr!("{name} resumes.")),
+        let faults = record.events.iter().filter(|event| event.kind.note().is_none());
+        let pauses = faults.filter_map(|event| {
+            let (at, name) = (event.at, marked(event.node));
+            let cue = match event.kind {
+                EventKind::Paused => {
+                    Cue::new(CueKind::Pause, at, tr!("{name} is paused, and falls silent."))
+                        .named(tr!("pause"))
+                }
+                EventKind::Resumed => Cue::new(CueKind::Resume, at, tr!("{name} resumes.")),
+                _ => return None,
             };
-            cue.about([actor(node)])
+            Some(cue.about([actor(event.node)]))
         });
         let cues = links.take(FAULTS_MAX).chain(pauses.take(FAULTS_MAX));
         let holds = crate::holds::cues(names, &self.run.setup().inputs, now);
@@ -81,7 +85,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
                     let name = marked(node);
                     let mut later =
                         record.events.iter().filter(|it| it.node == node && it.at >= at);
-                    let text = match later.any(|it| it.kind == EventKind::Restarted) {
+                    let text = match later.any(|it| matches!(it.kind, EventKind::Restarted(_))) {
                         true => tr!("{name} crashes."),
                         false => tr!("{name} crashes, and sends nothing more."),
                     };
@@ -89,7 +93,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
                         Cue::new(CueKind::Crash, at, text).named(tr!("crash")).about([actor(node)]),
                     );
                 }
-                EventKind::Restarted if faults.len() < FAULTS_MAX => {
+                EventKind::Restarted(_) if faults.len() < FAULTS_MAX => {
                     faults.push(
                         Cue::new(
                             CueKind::Restart,

@@ -6,8 +6,9 @@
 
 use super::record::{EventKind, RecordedEvent};
 use super::{Narrator, ObservableConsensus, glyph};
-use crate::lanes::{self, MessageStyle, SpaceTime};
-use crate::lanes_view::{Band, LanesView, Message, TEXT};
+use crate::bars;
+use crate::lanes::{self, MessageStyle};
+use crate::lanes_view::{Band, LanesView, Message};
 use crate::parts::label::{first_fit, is_free, try_fit};
 use crate::target::AgreementTarget;
 use figure::RunTarget;
@@ -15,7 +16,8 @@ use figure::names::node::marked;
 use i18n::tr;
 use machine::{Machine, NodeId, Time};
 use protocols::consensus::Note;
-use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, Target, layout, metrics};
+use scene::space_time::{self, OUTAGE, Rank};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TEXT, Target, layout, metrics};
 
 /// The shading of the period in which message delays are unbounded.
 pub const UNBOUNDED: Style = Style::fill(Color::Red).alpha(16);
@@ -29,6 +31,8 @@ const SIDE_MARGINS: f32 = NAMES_WIDTH + 14.0;
 /// The space above the lanes, for the names of the protocol and the rounds.
 const HEADER_HEIGHT: f32 = 40.0;
 
+/// The smallest distance between the ticks of an axis of steps.
+const STEP_TICK_SPACING: f32 = 36.0;
 /// The lane height above which a caption appears below a process's name, and the caption's width.
 const CAPTIONED_HEIGHT: f32 = 34.0;
 const CAPTION_WIDTH: f32 = 63.0;
@@ -86,28 +90,31 @@ impl<P: ObservableConsensus> Lanes<'_, P> {
                 message.style.line = FAINT;
             }
         }
-        let (drawing, plot) = (&view.drawing, &view.drawing.plot);
+        let (drawing, lanes) = (&view.drawing, &view.drawing.lanes);
         let (margin, baseline) = (8.0, area.y + 16.0);
         let title = metrics::ellipsize(self.title, TEXT.font, area.w - 2.0 * margin);
         scene.text(Point::new(area.x + margin, baseline), title, TEXT.muted());
-        plot.draw_axis(scene, area);
+        // The width of slightly less than one step (a second), so that each step can get a tick.
+        let step = rect.w * 0.99e6 / (lanes.to_us - lanes.from_us).max(1) as f32;
+        lanes::draw_axis(scene, lanes, area, self.steps.then_some(step.max(STEP_TICK_SPACING)));
         if self.steps {
             let axis_title_at = Point::new(rect.center().x, rect.bottom() + 35.0);
             scene.text(axis_title_at, tr!("Time in steps (message delays)"), TEXT.middle().muted());
         }
-        lanes::limit_axis(scene, plot.now.saturating_sub(self.narrator.run.trail().span()));
+        lanes::limit_axis(scene, drawing.now.saturating_sub(self.narrator.run.trail().span()));
         view.draw_gst(scene);
         view.draw_rounds(scene);
         view.draw_names(scene);
-        drawing.draw_arrows_and_bands(scene);
+        let arrows = drawing.draw_arrows_and_bands(scene);
         // The hits that the events add are the areas that the messages' labels must avoid.
         let first_event_hit = scene.hits.len();
         view.draw_events(scene);
         let occupied = scene.hits[first_event_hit..].iter().map(|hit| hit.rect).collect();
         drawing.draw_omissions(scene, view.heartbeats);
-        drawing.draw_labels(scene, occupied, &|message| {
+        arrows.draw_labels(scene, occupied, &|message| {
             let found = view.contents.iter().rfind(|(id, _)| *id == message.id);
-            found.and_then(|(_, content)| label(content, message)).unwrap_or_default()
+            let text = found.and_then(|(_, content)| label(content, message));
+            (Rank::Minor, text.unwrap_or_default())
         });
     }
 }
@@ -156,15 +163,14 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         let count = world.size();
         let lanes = layout::Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
         let lane_of = (0..count).map(Some).collect();
-        let plot = SpaceTime::new(lanes, lane_of, world.now(), messages.len());
-        let plot = SpaceTime { steps: input.steps, ..plot };
         let bands = crash_bands(input.narrator.record().events_until(world.now()), world.now());
-        Self { input, drawing: LanesView { plot, messages, bands }, contents, heartbeats, from }
+        let drawing = LanesView { lanes, lane_of, now: world.now(), messages, bands };
+        Self { input, drawing, contents, heartbeats, from }
     }
 
     /// Draws each lane with its name, its caption, and its proposal or the Byzantine mark.
     fn draw_names(&self, scene: &mut Scene) {
-        let (lanes, record) = (&self.drawing.plot.lanes, self.input.narrator.record());
+        let (lanes, record) = (&self.drawing.lanes, self.input.narrator.record());
         let (rect, height) = (lanes.rect, lanes.height());
         let (name_x, name_width, proposal_x) = (rect.x - 62.0, 26.0, rect.x - 22.0);
         let (hit_width, hit_height) = (54.0, height.min(44.0));
@@ -176,8 +182,8 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
             let (y, node) = (lanes.y(lane), NodeId(lane as u8));
             let (from, to) = (Point::new(rect.x, y), Point::new(rect.right(), y));
             let name = node.to_string();
-            let name_area =
-                self.drawing.draw_lane(scene, (lane, name_x, name_width), &marked(node), false);
+            let name_box = (lane, name_x, name_width);
+            let name_area = space_time::draw_lane(scene, lanes, name_box, &marked(node), false);
             let target = Target::from(RunTarget::Process(&name));
             let description = self.input.narrator.describe_process(node);
             let lane_hit = Hit::pointer_only(
@@ -222,7 +228,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         let Some(mut current_round) = self.input.first_round else { return };
         let mut round_start = Time::ZERO;
         let record = self.input.narrator.record();
-        for event in record.events_until(self.drawing.plot.now) {
+        for event in record.events_until(self.drawing.now) {
             if let EventKind::Noted(Note::EnteredRound(round)) = event.kind
                 && round > current_round
                 && !record.byzantine.contains(event.node)
@@ -231,24 +237,20 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
                 (current_round, round_start) = (round, event.at);
             }
         }
-        self.draw_round(scene, current_round, round_start, self.drawing.plot.now);
+        self.draw_round(scene, current_round, round_start, self.drawing.now);
     }
 
     fn draw_round(&self, scene: &mut Scene, round: u32, start: Time, end: Time) {
-        let lanes = &self.drawing.plot.lanes;
-        let (left, right) =
-            (lanes.x(start.max(self.from).as_us()), lanes.x(end.max(self.from).as_us()));
-        let band = Rect::new(left, lanes.rect.y, right - left, lanes.rect.h);
-        if band.w < 1.0 {
-            return;
-        }
+        let lanes = &self.drawing.lanes;
+        let band = bars::span(lanes, lanes.rect, start, end);
+        let Some(band) = band.filter(|band| band.w >= 1.0) else { return };
         if round % 2 == 1 {
             scene.rect(band, 0.0, glyph::BAND);
         }
         let name = self.input.narrator.round_name(round);
         let (label_height, hit_height) = (20.0, 14.0);
         let above = Rect { y: band.y - label_height, h: label_height, ..band };
-        let at = Point::new(left + 4.0, band.y - 9.0);
+        let at = Point::new(band.x + 4.0, band.y - 9.0);
         // The last or first round in the window may have no room for its name.
         try_fit(
             scene,
@@ -266,7 +268,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
     /// Draws the global stabilization time, after which message delays are bounded.
     fn draw_gst(&self, scene: &mut Scene) {
         let Some(gst) = self.input.gst else { return };
-        let lanes = &self.drawing.plot.lanes;
+        let lanes = &self.drawing.lanes;
         let rect = lanes.rect;
         let x = lanes.x(gst.as_us()).min(rect.right());
         if x > rect.x {
@@ -294,7 +296,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
     /// Draws the rounds, values, crashes and decisions on their lanes.
     fn draw_events(&self, scene: &mut Scene) {
         let record = self.input.narrator.record();
-        let events = record.events_until(self.drawing.plot.now);
+        let events = record.events_until(self.drawing.now);
         let first_visible = events.partition_point(|event| event.at < self.from);
         // An adopted value has no symbol in a protocol whose values are not shown.
         let is_shown = |(_, event): &(usize, &RecordedEvent)| {
@@ -310,7 +312,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
 
     /// Draws the start of a round, a crash or a checkpoint.
     fn draw_event(&self, scene: &mut Scene, event: &RecordedEvent) {
-        let Some(at) = self.drawing.plot.position(event.node, event.at) else { return };
+        let Some(at) = self.drawing.position(event.node, event.at) else { return };
         match event.kind {
             EventKind::Noted(Note::EnteredRound(_)) => glyph::round(scene, at),
             EventKind::Crashed => scene.mark(at, Shape::Cross, 5.0, glyph::CRASHED),
@@ -321,9 +323,9 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
 
     /// Draws a newly adopted value, unless it would cover a decision or another text.
     fn draw_adopted_value(&self, scene: &mut Scene, event: &RecordedEvent) {
-        let (plot, size) = (&self.drawing.plot, value_size(self.drawing.plot.lanes.height()));
+        let size = value_size(self.drawing.lanes.height());
         if let EventKind::Noted(Note::Adopted(value)) = event.kind
-            && let Some(at) = plot.position(event.node, event.at)
+            && let Some(at) = self.drawing.position(event.node, event.at)
             && is_free(scene, Rect::around(at, size, size))
         {
             glyph::value(scene, at, (value, size));
@@ -332,7 +334,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
 
     /// Adds a hit region for an event, identified by its index in the record.
     fn add_hit(&self, scene: &mut Scene, (index, event): (usize, &RecordedEvent)) {
-        let Some(at) = self.drawing.plot.position(event.node, event.at) else { return };
+        let Some(at) = self.drawing.position(event.node, event.at) else { return };
         let symbol = match event.kind {
             EventKind::Noted(Note::EnteredRound(_)) => "round",
             EventKind::Noted(Note::Adopted(value)) => glyph::symbol_id(value),
@@ -348,13 +350,13 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
 
     /// Draws the decisions. A decision made before the visible window appears at its left edge.
     fn draw_decisions(&self, scene: &mut Scene) {
-        let events = self.input.narrator.record().events_until(self.drawing.plot.now);
+        let events = self.input.narrator.record().events_until(self.drawing.now);
         let mut drawn: Vec<(NodeId, f32)> = Vec::new();
         // A later decision of a process hides an earlier one at the same position.
         for (index, event) in events.iter().enumerate().rev() {
             let EventKind::Noted(Note::Decided(value)) = event.kind else { continue };
             let offset = if event.at < self.from { DECISION_RADIUS + 1.0 } else { 0.0 };
-            let Some(at) = self.drawing.plot.position(event.node, event.at.max(self.from)) else {
+            let Some(at) = self.drawing.position(event.node, event.at.max(self.from)) else {
                 continue;
             };
             let at = at.offset(offset, 0.0);
@@ -365,7 +367,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
                 continue;
             }
             drawn.push((event.node, at.x));
-            let size = (self.drawing.plot.lanes.height() * 0.35).min(9.0);
+            let size = (self.drawing.lanes.height() * 0.35).min(9.0);
             if self.input.abort == Some(value) {
                 glyph::abort(scene, at, size);
             } else {
@@ -397,9 +399,8 @@ fn crash_bands(events: &[RecordedEvent], now: Time) -> Vec<Band> {
             let label = tr!("{name} has crashed", name = marked(node));
             let hit = Hit::pointer_only(RunTarget::Process(&name), label, Rect::default());
             let (texts, hit) = (vec![tr!("crashed").to_owned()], hit.symbol("crashed"));
-            let outline = Style::stroke(Color::Gray, 1.25).dashed();
-            bands.push(Band { node, period: (at, now), texts, outline, hit });
-        } else if *kind == EventKind::Restarted
+            bands.push(Band { node, period: (at, now), texts, outline: OUTAGE, hit });
+        } else if matches!(kind, EventKind::Restarted(_))
             && let Some(band) = bands.iter_mut().rfind(|band| band.node == node)
         {
             let (_, end) = &mut band.period;

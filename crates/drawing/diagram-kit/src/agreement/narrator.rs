@@ -64,13 +64,13 @@ impl<P: ObservableConsensus> MessageView<'_, P> {
     /// causal links, so this coincidence counts as one.
     fn caused(&self, event: &RecordedEvent) -> bool {
         let (_, receiver) = self.ends;
-        event.at == self.until && event.node == receiver
+        event.at == self.until && event.node == receiver && event.kind.note().is_some()
     }
 }
 
 impl<'a, P: ObservableConsensus> Narrator<'a, P> {
     /// Returns the record of the run.
-    pub fn record(self) -> &'a Record {
+    pub fn record(self) -> &'a Record<P::Msg> {
         &self.run.record().record
     }
 
@@ -129,7 +129,12 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
                     "Sent at {sent}, but not received at {until}, because its receiver had crashed."
                 )
             }
-            Outcome::Lost(_) => tr!("Sent at {sent}, lost at {until}."),
+            Outcome::Lost(LossReason::Cut) => {
+                tr!("Sent at {sent}, but lost at {until}, because its link was cut.")
+            }
+            Outcome::Lost(
+                LossReason::Random | LossReason::Dropped | LossReason::Full | LossReason::Queue,
+            ) => tr!("Sent at {sent}, lost at {until}."),
         };
         sentences(&tr!("{from} to {to}, #{id}: {content}."), &outcome)
     }

@@ -2,6 +2,7 @@
 
 use super::ObservableConsensus;
 use super::notation::bit;
+use crate::record::{MessageLog, Position, RunRecord};
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::names::node::marked;
 use figure::run::SimRun;
@@ -9,7 +10,8 @@ use figure::{Claim, Headline, Tone, Verdict, VerdictStatus};
 use i18n::tr;
 use machine::{Machine, NodeId, NodeSet, Time};
 use protocols::consensus::{Bit, Note};
-use sim::{BlockedLinks, InFlightMessage, LossReason, Observer, Recorder, SimEvent, World};
+use sim::{InFlightMessage, LossReason, Observer, Recorder, SimEvent, World};
+use std::ops::Deref;
 
 /// The validity property: every decided value was proposed.
 pub const VALID: Claim = ("validity", tr!(const "validity"));
@@ -19,35 +21,31 @@ pub const DECIDED: Claim = ("termination", tr!(const "all have decided"));
 /// A consensus run together with its record.
 pub type ConsensusRun<P> = SimRun<P, RecordWriter<P>>;
 
+/// An event at one process.
+pub type RecordedEvent = crate::record::Event<Note>;
+/// The kinds of recorded event.
+pub type EventKind = crate::record::EventKind<Note>;
+
 /// The data that checks and views need from a consensus run, in time order.
-#[derive(Clone, Debug, Default)]
-pub struct Record {
+pub struct Record<Msg> {
+    /// The faults, the notes and the messages that the writer [logs](RecordWriter::logging).
+    run: RunRecord<Msg, Note>,
     /// The proposal of each process, if it makes one.
     pub proposals: Vec<Option<Bit>>,
     /// The Byzantine processes. They are not required to decide, and their messages are not
     /// counted.
     pub byzantine: NodeSet,
-    /// The events at all processes.
-    pub events: Vec<RecordedEvent>,
-    /// The indices of the `events` in which a process restarts with an empty disk.
-    disk_losses: Vec<usize>,
-    /// The blocked links after each change of the network.
-    pub blocked_links: Vec<(Time, BlockedLinks)>,
-    /// Each pause (true) and each resumption (false) of a process. A crash also ends a pause.
-    pub pauses: Vec<(Time, NodeId, bool)>,
-    /// The first message with each purpose.
-    pub first_messages: Vec<FirstMessage>,
-    /// The arrival time and the delay of each delivered message, except heartbeats.
-    pub arrivals: Vec<(Time, Time)>,
-    /// The send time and the end of each message, with true for a random loss. Heartbeats count,
-    /// and other losses do not. The writer fills this list only if it exists.
-    pub deliveries: Option<Vec<(Time, Time, bool)>>,
-    /// The time of each random loss of a message, except heartbeats.
-    losses: Vec<Time>,
+    /// The first message with each [purpose](ObservableConsensus::message_purpose), as it was sent.
+    pub(super) first_messages: Vec<(&'static str, InFlightMessage<Msg>)>,
+    /// The lost messages, except heartbeats, each with the time and the reason of its loss. A run
+    /// has this list even if it logs no messages.
+    pub lost: Vec<(Time, LossReason, InFlightMessage<Msg>)>,
+    /// The sender, the receiver and the round of each vote that its receiver has ignored.
+    pub ignored_votes: Vec<(NodeId, NodeId, u32)>,
     /// The number of messages in flight at the end of the record.
     in_flight: usize,
     /// The time of the last arrival or loss.
-    last_message_end: Time,
+    pub last_message_end: Time,
     /// The send time of each message from an honest process, with the running total of signatures.
     /// See [`RecordWriter::with_message_counts`].
     sent: Vec<(Time, u64)>,
@@ -56,17 +54,12 @@ pub struct Record {
     pub recurrence: Option<Recurrence>,
 }
 
-/// The first message of a run that has a certain purpose.
-#[derive(Clone, Debug)]
-pub struct FirstMessage {
-    /// The send time.
-    pub sent: Time,
-    /// The time of arrival or loss.
-    pub due: Time,
-    /// The sender.
-    pub sender: NodeId,
-    /// The purpose, from [`ObservableConsensus::message_purpose`].
-    pub purpose: &'static str,
+impl<Msg> Deref for Record<Msg> {
+    type Target = RunRecord<Msg, Note>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.run
+    }
 }
 
 /// One step of a process: its start, a command, a timeout or the arrival of a message.
@@ -83,27 +76,6 @@ pub struct Step<P: Machine> {
     pub state: P::State,
 }
 
-/// The sending, the arrival or the loss of a message.
-pub struct MessageEvent<Msg> {
-    /// The time of the event.
-    pub at: Time,
-    /// The kind of event.
-    pub kind: MessageEventKind,
-    /// The message. When it is sent, its due time does not yet include any intervention.
-    pub flight: InFlightMessage<Msg>,
-}
-
-/// The kinds of [`MessageEvent`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MessageEventKind {
-    /// The message left its sender.
-    Sent,
-    /// The message reached its receiver.
-    Arrived,
-    /// The message was lost.
-    Lost(LossReason),
-}
-
 /// The return of a run to an earlier state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Recurrence {
@@ -111,28 +83,6 @@ pub struct Recurrence {
     pub at: Time,
     /// The two rounds that begin in the same state.
     pub rounds: (u32, u32),
-}
-
-/// An event at one process.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RecordedEvent {
-    /// The time of the event.
-    pub at: Time,
-    /// The process at which the event happened.
-    pub node: NodeId,
-    /// The kind of event.
-    pub kind: EventKind,
-}
-
-/// The kinds of recorded event.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum EventKind {
-    /// The process emitted a note, such as a decision.
-    Noted(Note),
-    /// The process crashed.
-    Crashed,
-    /// The process restarted.
-    Restarted,
 }
 
 /// Returns the explanation of a verdict that waits for the first decision.
@@ -145,10 +95,17 @@ fn no_survivor() -> &'static str {
     tr!("Every honest process has crashed, so none is left to finish.")
 }
 
-impl Record {
-    /// Returns the events up to and including `now`.
-    pub fn events_until(&self, now: Time) -> &[RecordedEvent] {
-        &self.events[..self.events.partition_point(|event| event.at <= now)]
+/// Returns the main result of a run in which every honest process is down.
+pub fn headline_without_survivors() -> Headline {
+    Headline::new(Tone::Measured, tr!("All have crashed"), no_survivor()).explained_by(DECIDED.0)
+}
+
+impl<Msg> Record<Msg> {
+    /// Returns the notes, the crashes and the restarts up to `now`, which change a process's state.
+    pub fn state_changes(&self, now: Time) -> impl DoubleEndedIterator<Item = &RecordedEvent> {
+        self.events_until(now).iter().filter(|event| {
+            matches!(event.kind, EventKind::Noted(_) | EventKind::Crashed | EventKind::Restarted(_))
+        })
     }
 
     /// Returns the time, process and value of each decision up to `now`.
@@ -165,19 +122,6 @@ impl Record {
         messages.with(self.decisions(Time::MAX).map(decided))
     }
 
-    /// Returns the processes that are down at `now`.
-    pub fn down_at(&self, now: Time) -> NodeSet {
-        let mut down = NodeSet::default();
-        for event in self.events_until(now) {
-            match event.kind {
-                EventKind::Crashed => _ = down.insert(event.node),
-                EventKind::Restarted => down.remove(event.node),
-                EventKind::Noted(_) => {}
-            }
-        }
-        down
-    }
-
     /// Returns the honest processes that are up at `now`.
     pub fn running(&self, now: Time) -> NodeSet {
         NodeSet::first(self.proposals.len()).minus(self.byzantine).minus(self.down_at(now))
@@ -185,18 +129,16 @@ impl Record {
 
     /// Returns the restarts with an empty disk up to `now`.
     pub fn disk_losses(&self, now: Time) -> impl Iterator<Item = &RecordedEvent> {
-        self.disk_losses.iter().map(|index| &self.events[*index]).filter(move |it| it.at <= now)
+        self.events_until(now).iter().filter(|event| event.kind == EventKind::Restarted(true))
     }
 
     /// Returns the processes that have decided by `now`, and have not lost their disks since.
     pub fn decided(&self, now: Time) -> NodeSet {
         let mut decided = NodeSet::default();
-        for (index, event) in self.events_until(now).iter().enumerate() {
+        for event in self.events_until(now) {
             match event.kind {
                 EventKind::Noted(Note::Decided(_)) => _ = decided.insert(event.node),
-                EventKind::Restarted if self.disk_losses.contains(&index) => {
-                    decided.remove(event.node);
-                }
+                EventKind::Restarted(true) => decided.remove(event.node),
                 _ => {}
             }
         }
@@ -217,12 +159,6 @@ impl Record {
         })
     }
 
-    /// Returns the main result of a run in which every honest process is down.
-    pub fn headline_without_survivors() -> Headline {
-        Headline::new(Tone::Measured, tr!("All have crashed"), no_survivor())
-            .explained_by(DECIDED.0)
-    }
-
     /// Returns the time of the last decision by a process that is up at `now`, or `None` while an
     /// honest process that is up has not decided.
     pub fn last_decision_time(&self, now: Time) -> Option<Time> {
@@ -235,11 +171,9 @@ impl Record {
     /// nothing of interest happens later. Returns `None` while an honest process that is up has not
     /// decided.
     pub fn end_time(&self) -> Option<Time> {
-        let is_relevant = |event: &&RecordedEvent| match event.kind {
-            EventKind::Noted(note) => matches!(note, Note::Decided(_)),
-            EventKind::Crashed | EventKind::Restarted => true,
-        };
-        let last = self.events.iter().filter(is_relevant).map(|event| event.at).max();
+        let mut changes = self.state_changes(Time::MAX);
+        let is_decision = |note: &Note| matches!(note, Note::Decided(_));
+        let last = changes.rfind(|it| it.kind.note().is_none_or(is_decision)).map(|it| it.at);
         last.filter(|_| self.undecided(Time::MAX).is_empty())
     }
 
@@ -253,14 +187,10 @@ impl Record {
         self.events_until(now).iter().filter(|event| event.kind == EventKind::Crashed).count()
     }
 
-    /// Returns the arrival time and delay of each message delivered up to `now`.
-    pub fn arrivals_until(&self, now: Time) -> &[(Time, Time)] {
-        &self.arrivals[..self.arrivals.partition_point(|(at, _)| *at <= now)]
-    }
-
-    /// Returns the time of each random loss of a message up to `now`, except heartbeats.
-    pub fn losses_until(&self, now: Time) -> &[Time] {
-        &self.losses[..self.losses.partition_point(|at| *at <= now)]
+    /// Returns the number of random losses up to `now`, except those of heartbeats.
+    pub fn random_losses(&self, now: Time) -> usize {
+        let lost = self.lost.iter().take_while(|(at, ..)| *at <= now);
+        lost.filter(|(_, reason, _)| *reason == LossReason::Random).count()
     }
 
     /// Returns the number of messages that honest processes sent before `end`, and the number of
@@ -327,15 +257,11 @@ impl Record {
 /// The observer that writes the record of a consensus run.
 pub struct RecordWriter<P: Machine> {
     /// The record so far.
-    pub record: Record,
-    /// The content of each of the record's first messages.
-    pub first_contents: Vec<P::Msg>,
+    pub record: Record<P::Msg>,
     /// The steps of all processes. See [`RecordWriter::with_steps`].
     pub steps: Vec<Step<P>>,
-    /// The events of all messages except heartbeats. The writer fills this list only if it exists.
-    pub traffic: Option<Vec<MessageEvent<P::Msg>>>,
-    /// The lost messages, except heartbeats, each with the time and the reason of its loss.
-    pub lost: Vec<(Time, LossReason, InFlightMessage<P::Msg>)>,
+    /// The filter for the record's message log, if it has one.
+    is_logged: Option<fn(&P::Msg) -> bool>,
     /// The messages of the step in progress, if steps are recorded.
     open_step: Option<OpenStep<P::Msg>>,
     state: WriterState,
@@ -357,17 +283,27 @@ struct WriterState {
 impl<P: ObservableConsensus> RecordWriter<P> {
     /// Creates a writer with an empty record, given the proposals and the Byzantine processes.
     pub fn new(proposals: Vec<Option<Bit>>, byzantine: NodeSet) -> Self {
-        let record = Record { proposals, byzantine, ..Record::default() };
-        Self {
-            record,
-            first_contents: Vec::new(),
-            steps: Vec::new(),
-            traffic: None,
+        let mut run = RunRecord::default();
+        run.messages = MessageLog::unlimited();
+        let record = Record {
+            run,
+            proposals,
+            byzantine,
+            first_messages: Vec::new(),
             lost: Vec::new(),
-            open_step: None,
-            state: WriterState::default(),
-            counted_protocol: None,
-        }
+            ignored_votes: Vec::new(),
+            in_flight: 0,
+            last_message_end: Time::ZERO,
+            sent: Vec::new(),
+            recurrence: None,
+        };
+        let (steps, state) = (Vec::new(), WriterState::default());
+        Self { record, steps, is_logged: None, open_step: None, state, counted_protocol: None }
+    }
+
+    /// Makes the writer also log each message for which `is_logged` returns true.
+    pub fn logging(self, is_logged: fn(&P::Msg) -> bool) -> Self {
+        Self { is_logged: Some(is_logged), ..self }
     }
 
     /// Makes the writer also record every step.
@@ -385,11 +321,9 @@ impl<P: ObservableConsensus> RecordWriter<P> {
         let first_messages = &mut self.record.first_messages;
         let purpose = P::message_purpose(&flight.msg);
         if !P::is_heartbeat(&flight.msg)
-            && first_messages.iter().all(|first| first.purpose != purpose)
+            && first_messages.iter().all(|(other, _)| *other != purpose)
         {
-            let (due, sender) = (flight.due, flight.from);
-            first_messages.push(FirstMessage { sent, due, sender, purpose });
-            self.first_contents.push(flight.msg.clone());
+            first_messages.push((purpose, flight.clone()));
         }
         if let Some((_, messages)) = &mut self.open_step {
             messages.push(flight.clone());
@@ -401,65 +335,34 @@ impl<P: ObservableConsensus> RecordWriter<P> {
             self.record.sent.push((sent, before + u64::from(protocol.signatures(&flight.msg))));
         }
     }
-
-    fn record_traffic(&mut self, at: Time, event: &SimEvent<'_, P>) {
-        let Some(traffic) = &mut self.traffic else { return };
-        let (kind, flight) = match event {
-            SimEvent::Sent(flight) => (MessageEventKind::Sent, *flight),
-            SimEvent::Arrived(flight) => (MessageEventKind::Arrived, *flight),
-            SimEvent::Lost(flight, reason) => (MessageEventKind::Lost(*reason), *flight),
-            _ => return,
-        };
-        if !P::is_heartbeat(&flight.msg) {
-            traffic.push(MessageEvent { at, kind, flight: flight.clone() });
-        }
-    }
-
-    fn record_event(&mut self, at: Time, node: NodeId, kind: EventKind) {
-        self.record.events.push(RecordedEvent { at, node, kind });
-    }
 }
 
 impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, P>) {
-        self.record_traffic(at, event);
+        let record = &mut self.record;
+        record.run.on_fault(at, event);
+        if let Some(is_logged) = self.is_logged {
+            let describe =
+                |it: &InFlightMessage<_>| is_logged(&it.msg).then(|| (None, it.msg.clone()));
+            record.run.messages.on_event(at, event, describe);
+        }
         if matches!(event, SimEvent::Arrived(_) | SimEvent::Lost(..)) {
-            self.record.in_flight = self.record.in_flight.saturating_sub(1);
-            self.record.last_message_end = at;
+            record.in_flight = record.in_flight.saturating_sub(1);
+            record.last_message_end = at;
         }
-        if let Some(deliveries) = &mut self.record.deliveries
-            && let SimEvent::Arrived(flight) | SimEvent::Lost(flight, LossReason::Random) = event
-        {
-            deliveries.push((flight.sent, at, matches!(event, SimEvent::Lost(..))));
-        }
-        if let (Some((received, _)), SimEvent::Resumed(_) | SimEvent::Crashed(_)) =
-            (&mut self.open_step, event)
-        {
-            *received = None;
-        }
-        match event {
-            SimEvent::Noted(node, note) => self.record_event(at, *node, EventKind::Noted(**note)),
-            SimEvent::Crashed(node) => self.record_event(at, *node, EventKind::Crashed),
-            SimEvent::Restarted(node, wiped) => {
-                self.record.disk_losses.extend(wiped.then_some(self.record.events.len()));
-                self.record_event(at, *node, EventKind::Restarted);
+        match (event, &mut self.open_step) {
+            (SimEvent::Noted(node, Note::Ignored(from, round)), _) => {
+                record.ignored_votes.push((*from, *node, *round));
             }
-            SimEvent::Paused(node) => self.record.pauses.push((at, *node, true)),
-            SimEvent::Resumed(node) => self.record.pauses.push((at, *node, false)),
-            SimEvent::ConnectivityChanged(blocked) => {
-                self.record.blocked_links.push((at, (*blocked).clone()));
+            (SimEvent::Noted(node, note), _) => record.run.note(at, *node, **note),
+            (SimEvent::Sent(flight), _) => self.record_sent(at, flight),
+            (SimEvent::Lost(flight, reason), _) if !P::is_heartbeat(&flight.msg) => {
+                record.lost.push((at, *reason, (*flight).clone()));
             }
-            SimEvent::Sent(flight) => self.record_sent(at, flight),
-            SimEvent::Arrived(flight) if !P::is_heartbeat(&flight.msg) => {
-                self.record.arrivals.push((at, at - flight.sent));
-                if let Some((received, _)) = &mut self.open_step {
-                    *received = Some((*flight).clone());
-                }
+            (SimEvent::Arrived(flight), Some((received, _))) if !P::is_heartbeat(&flight.msg) => {
+                *received = Some((*flight).clone());
             }
-            SimEvent::Lost(flight, reason) if !P::is_heartbeat(&flight.msg) => {
-                self.record.losses.extend((*reason == LossReason::Random).then_some(at));
-                self.lost.push((at, *reason, (*flight).clone()));
-            }
+            (SimEvent::Resumed(_) | SimEvent::Crashed(_), Some((received, _))) => *received = None,
             _ => {}
         }
     }
@@ -468,6 +371,7 @@ impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
     /// apart from the round number. The adversarial scheduler acts the same way in the same state,
     /// so such a run repeats forever.
     fn on_step(&mut self, world: &World<P>, node: NodeId) {
+        self.record.run.messages.after_step();
         if let (Some(step), Some(state)) = (&mut self.open_step, world.state(node)) {
             let (received, sent) = std::mem::take(step);
             // A message to a paused process arrives without a step.
@@ -490,14 +394,9 @@ impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
 /// A position in the record, to which the writer can be rewound.
 #[derive(Clone)]
 pub struct RecordPosition {
-    events_len: usize,
-    blocked_links_len: usize,
-    pauses_len: usize,
-    arrivals_len: usize,
-    deliveries_len: usize,
-    losses_len: usize,
+    run: Position,
     lost_len: usize,
-    traffic_len: usize,
+    ignored_len: usize,
     in_flight: usize,
     last_message_end: Time,
     steps_len: usize,
@@ -513,14 +412,9 @@ impl<P: ObservableConsensus> Recorder<P> for RecordWriter<P> {
     fn position(&self) -> RecordPosition {
         let record = &self.record;
         RecordPosition {
-            events_len: record.events.len(),
-            blocked_links_len: record.blocked_links.len(),
-            pauses_len: record.pauses.len(),
-            arrivals_len: record.arrivals.len(),
-            deliveries_len: record.deliveries.as_ref().map_or(0, Vec::len),
-            losses_len: record.losses.len(),
-            lost_len: self.lost.len(),
-            traffic_len: self.traffic.as_ref().map_or(0, Vec::len),
+            run: record.run.position(),
+            lost_len: record.lost.len(),
+            ignored_len: record.ignored_votes.len(),
             in_flight: record.in_flight,
             last_message_end: record.last_message_end,
             steps_len: self.steps.len(),
@@ -532,21 +426,10 @@ impl<P: ObservableConsensus> Recorder<P> for RecordWriter<P> {
     }
 
     fn rewind_to(&mut self, position: &RecordPosition) {
-        self.record.events.truncate(position.events_len);
-        self.record.disk_losses.retain(|index| *index < position.events_len);
-        self.record.blocked_links.truncate(position.blocked_links_len);
-        self.record.pauses.truncate(position.pauses_len);
-        self.record.arrivals.truncate(position.arrivals_len);
-        self.record.losses.truncate(position.losses_len);
-        self.lost.truncate(position.lost_len);
-        if let Some(deliveries) = &mut self.record.deliveries {
-            deliveries.truncate(position.deliveries_len);
-        }
-        if let Some(traffic) = &mut self.traffic {
-            traffic.truncate(position.traffic_len);
-        }
+        self.record.run.rewind_to(&position.run);
+        self.record.lost.truncate(position.lost_len);
+        self.record.ignored_votes.truncate(position.ignored_len);
         self.steps.truncate(position.steps_len);
-        self.first_contents.truncate(position.first_messages_len);
         self.record.sent.truncate(position.sent_len);
         self.record.first_messages.truncate(position.first_messages_len);
         self.record.recurrence = position.recurrence;

@@ -64,7 +64,16 @@ impl<P: ObservableConsensus> Narrator<'_, P> {
         let note = match *kind {
             EventKind::Noted(note) => note,
             EventKind::Crashed => return tr!("{name} crashes"),
-            EventKind::Restarted => return tr!("{name} restarts"),
+            EventKind::Restarted(_) => return tr!("{name} restarts"),
+            EventKind::Paused => return tr!("{name} is paused"),
+            EventKind::Resumed => return tr!("{name} resumes"),
+            EventKind::Held(to) => {
+                return tr!("messages from {name} to {to} are held", to = marked(to));
+            }
+            EventKind::Released(to) => {
+                return tr!("messages from {name} to {to} are released", to = marked(to));
+            }
+            EventKind::ConnectivityChanged => return tr!("links changed manually").to_owned(),
         };
         match note {
             Note::EnteredRound(it) => tr!("{name} begins {round}", round = self.round_name(it)),
@@ -73,6 +82,7 @@ impl<P: ObservableConsensus> Narrator<'_, P> {
             Note::Suspects(peer) => tr!("{name} suspects {peer}", peer = marked(peer)),
             Note::Trusts(peer) => tr!("{name} trusts {peer}", peer = marked(peer)),
             Note::Stable(number) => tr!("{name} has stable checkpoint #{number}"),
+            Note::Ignored(peer, _) => tr!("{name} ignores {peer}'s vote", peer = marked(peer)),
             Note::Decided(value) => match self.decision_term {
                 DecisionTerm::EndsLog => tr!("{name} ends its log with {value}"),
                 DecisionTerm::Delivers => tr!("{name} delivers {value}"),

@@ -2,26 +2,33 @@
 //! not compiled into a diagram's page.
 
 use super::{DecisionTerm, Narrator, ObservableConsensus, RoundTerm};
-use crate::parts::text as common;
-use crate::{facts, trace};
+use crate::facts;
+use crate::parts::text::intervention_in_consensus_trace;
+use crate::trace::{Tracer, Wording, usual_text};
 use figure::TraceEvent;
-use machine::{NodeId, Time};
+use machine::NodeId;
 use protocols::consensus::Note;
-use sim::{NodeNames, Observer, SimEvent};
+use sim::{InFlightMessage, Intervention, NodeNames, SimEvent};
 
-/// An observer that converts each simulator event to a trace event.
-pub struct Tracer<'a, P: ObservableConsensus> {
-    /// The run, and the terms for its rounds and decisions.
-    pub narrator: Narrator<'a, P>,
-    /// The names of the processes.
-    pub names: NodeNames,
-    /// The callback that receives each trace event.
-    pub each: &'a mut dyn FnMut(&TraceEvent),
+impl<P: ObservableConsensus> Narrator<'_, P> {
+    /// Replays the run, and passes every event to `each`.
+    pub fn trace(self, each: &mut dyn FnMut(&TraceEvent)) {
+        self.run.replay(&mut Tracer(self, each));
+    }
 }
 
-impl<P: ObservableConsensus> Tracer<'_, P> {
-    fn note_line(&self, node: NodeId, note: Note) -> String {
-        let Narrator { run, round_term, decision_term, shows_values, .. } = self.narrator;
+impl<P: ObservableConsensus> Wording<P> for Narrator<'_, P> {
+    fn names(&self) -> NodeNames {
+        let nodes = self.run.setup().nodes as u8;
+        NodeNames { servers: nodes, nodes }
+    }
+
+    fn payload(&self, flight: &InFlightMessage<P::Msg>) -> String {
+        flight.msg.to_string()
+    }
+
+    fn note(&self, node: NodeId, &note: &Note) -> Option<String> {
+        let Narrator { run, round_term, decision_term, shows_values, .. } = *self;
         let round_noun = match round_term {
             RoundTerm::Round => "round",
             RoundTerm::Ballot => "ballot",
@@ -38,51 +45,33 @@ impl<P: ObservableConsensus> Tracer<'_, P> {
             DecisionTerm::HasAllUpdates => "has all updates",
             DecisionTerm::HasAnsweredAll => "has answered all customers",
         };
-        run.setup().machine.trace_note(node, note).unwrap_or_else(|| match note {
+        let usual = match note {
             Note::EnteredRound(number) => format!("{node} begins {round_noun} {number}"),
             Note::Flipped(value) => format!("{node} {} {value}", P::COIN),
             Note::Decided(value) if shows_values => format!("{node} {decides} {value}"),
             Note::Decided(_) => format!("{node} {decides}"),
+            Note::Ignored(..) => return None,
             _ => format!("{node} {note}"),
-        })
-    }
-}
-
-impl<P: ObservableConsensus> Observer<P> for Tracer<'_, P> {
-    fn on_event(&mut self, at: Time, event: &SimEvent<'_, P>) {
-        let mut fact = None;
-        let text = match *event {
-            SimEvent::Sent(flight) => {
-                fact = P::sent_fact(&flight.msg);
-                flight.msg.to_string()
-            }
-            SimEvent::Arrived(flight) | SimEvent::Lost(flight, _) => flight.msg.to_string(),
-            SimEvent::TimedOut(node, ..) => format!("timeout {node}"),
-            SimEvent::Noted(node, note) => {
-                fact = facts::consensus(*note);
-                self.note_line(node, *note)
-            }
-            SimEvent::Crashed(node) => format!("{node} crashes"),
-            SimEvent::Restarted(node, _) => format!("{node} restarts"),
-            SimEvent::HoldChanged { .. } => String::new(),
-            SimEvent::Held(_) | SimEvent::Released(_) => return,
-            SimEvent::Ineffective(sim::Intervention::Command { node, code }) => {
-                format!("not possible then: give {node} the command {code}")
-            }
-            SimEvent::Ineffective(missed) => {
-                format!(
-                    "not possible then: {}",
-                    common::intervention_in_consensus_trace(self.names, missed)
-                )
-            }
-            SimEvent::Paused(node) => format!("{node} is paused"),
-            SimEvent::Resumed(node) => format!("{node} resumes"),
-            SimEvent::ConnectivityChanged(blocked) => {
-                fact = Some(facts::network(self.names, blocked));
-                if blocked.any() { "the network is partitioned" } else { "the network is healed" }
-                    .to_owned()
-            }
         };
-        (self.each)(&trace::convert(at, event, text, &|node| node.to_string()).with_details(fact));
+        run.setup().machine.trace_note(node, note).or(Some(usual))
+    }
+
+    fn text(&self, event: &SimEvent<'_, P>) -> Option<String> {
+        let missed = match *event {
+            SimEvent::Ineffective(Intervention::Command { node, code }) => {
+                format!("give {node} the command {code}")
+            }
+            SimEvent::Ineffective(it) => intervention_in_consensus_trace(self.names(), it),
+            _ => return usual_text(self, event),
+        };
+        Some(format!("not possible then: {missed}"))
+    }
+
+    fn with_facts(&self, traced: TraceEvent, event: &SimEvent<'_, P>) -> TraceEvent {
+        traced.with_details(match *event {
+            SimEvent::Sent(flight) => P::sent_fact(&flight.msg),
+            SimEvent::Noted(_, note) => facts::consensus(*note),
+            _ => None,
+        })
     }
 }

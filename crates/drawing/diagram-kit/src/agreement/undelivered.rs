@@ -62,7 +62,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
     /// delay is narrated only if the run records its steps.
     pub fn undelivered_cues(self, now: Time, label: Label<P::Msg>) -> Vec<Cue> {
         let writer = self.run.record();
-        let drops = writer.lost.iter().filter(|(_, reason, flight)| {
+        let drops = writer.record.lost.iter().filter(|(_, reason, flight)| {
             *reason == LossReason::Dropped && self.is_dropped(flight.id)
         });
         let drops: Vec<_> = drops.map(|(at, _, flight)| (*at, flight)).collect();
@@ -94,10 +94,10 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
     /// Returns the messages that are lost by `now`, and at the end of the run also the held ones.
     fn undelivered(self, now: Time) -> Vec<(Obstacle, &'a InFlightMessage<P::Msg>)> {
         let record = self.record();
-        let lost = self.run.record().lost.iter().take_while(|(at, ..)| *at <= now);
+        let lost = record.lost.iter().take_while(|(at, ..)| *at <= now);
         let lost = lost.filter_map(|(at, reason, flight)| {
             let obstacle = match reason {
-                LossReason::Random => Obstacle::Loss,
+                LossReason::Random | LossReason::Full | LossReason::Queue => Obstacle::Loss,
                 LossReason::Dropped if self.is_dropped(flight.id) => Obstacle::Loss,
                 LossReason::Cut => {
                     let (_, links) = record.blocked_links.iter().rfind(|(since, links)| {
@@ -108,7 +108,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
                         |it: &NodeSet| it.contains(flight.from) && it.contains(flight.to);
                     if sides.iter().any(has_both) { Obstacle::Cut } else { Obstacle::Partition }
                 }
-                _ => return None,
+                LossReason::Dropped | LossReason::Down => return None,
             };
             Some((obstacle, flight))
         });

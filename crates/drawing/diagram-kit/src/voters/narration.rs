@@ -57,12 +57,13 @@ pub fn cues(rounds: &Rounds, chooser: Chooser, followed: Option<NodeId>, end: Ti
     };
     let shown = rounds.all.iter().take_while(is_open);
     let mut cues: Vec<Cue> = shown.clone().flat_map(|round| narrator.round(round)).collect();
-    let lost =
-        shown.flat_map(|round| &round.deliveries).filter(|it| it.ending == Some(Ending::Lost));
-    cues.extend(lost.take(LOSSES_MAX).map(|&Delivery { from, to, ended, .. }| {
+    let lost = shown
+        .flat_map(|round| &round.deliveries)
+        .filter(|it| it.purpose.ending == Some(Ending::Lost));
+    cues.extend(lost.take(LOSSES_MAX).map(|&Delivery { from, to, due, .. }| {
         let text =
             tr!("The network loses {from}'s vote to {to}.", from = marked(from), to = marked(to));
-        Cue::new(CueKind::PacketLost, ended, text).about([from, to].map(actor))
+        Cue::new(CueKind::PacketLost, due, text).about([from, to].map(actor))
     }));
     for (voter, at) in super::all().filter_map(|it| Some((it, rounds.crashes[it.index()]?))) {
         let text = tr!("{name} crashes, and sends nothing more.", name = marked(voter));
@@ -97,10 +98,10 @@ impl Narrator<'_> {
             .deliveries
             .iter()
             .filter(is_shown)
-            .filter(|it| it.ending != Some(Ending::Unreceived));
+            .filter(|it| it.purpose.ending != Some(Ending::Unreceived));
         let late = deliveries.clone().filter(|it| self.rounds.is_late(it));
         let due =
-            deliveries.map(|it| it.ended).min().unwrap_or(round.shown_from).max(round.shown_from);
+            deliveries.map(|it| it.due).min().unwrap_or(round.shown_from).max(round.shown_from);
         let holds_at = round.shown_from + (due - round.shown_from) * 3 / 4;
         let mut cues = Vec::new();
         if round.number == 1 {
@@ -117,7 +118,7 @@ impl Narrator<'_> {
             let key = |it: &Delivery| KeyMessage {
                 target: RunTarget::Message(it.id).into(),
                 sent: due,
-                ended: it.ended,
+                ended: it.due,
             };
             let text = match self.rounds.rule {
                 Rule::Timeout(_) => {

@@ -120,8 +120,8 @@ impl Painter<'_> {
 
     /// Returns true if a vote has been made late, or has come too late anyway.
     fn is_set_aside(&self, delivery: &Delivery) -> bool {
-        let is_pending = self.picture.now < delivery.ended;
-        match delivery.ending {
+        let is_pending = self.picture.now < delivery.due;
+        match delivery.purpose.ending {
             Some(Ending::Ignored) if !is_pending => true,
             Some(Ending::Counted | Ending::Lost | Ending::Unreceived) if !is_pending => false,
             _ => self.picture.rounds.is_late(delivery),
@@ -148,14 +148,14 @@ impl Painter<'_> {
     /// arrived.
     fn share(&self, delivery: &Delivery) -> f32 {
         let RoundPicture { rounds, now, .. } = *self.picture;
-        let due = (delivery.sent + rounds.latency).min(delivery.ended);
+        let due = (delivery.sent + rounds.latency).min(delivery.due);
         let share = cast::progress(self.round.shown_from.max(delivery.sent).min(due), due, now);
-        match delivery.ending {
-            _ if now >= delivery.ended && delivery.ending != Some(Ending::Lost) => 1.0,
+        match delivery.purpose.ending {
+            _ if now >= delivery.due && delivery.purpose.ending != Some(Ending::Lost) => 1.0,
             Some(Ending::Lost) => share.min(LOSS_SHARE),
             _ if !rounds.is_late(delivery) => share,
             _ if now <= due => share.min(WAITING_SHARE),
-            _ => WAITING_SHARE + (1.0 - WAITING_SHARE) * cast::progress(due, delivery.ended, now),
+            _ => WAITING_SHARE + (1.0 - WAITING_SHARE) * cast::progress(due, delivery.due, now),
         }
     }
 
@@ -193,7 +193,7 @@ impl Painter<'_> {
                 [start].into_iter().chain(has_waited.then(|| self.waiting_place(delivery)));
             let style = Style::stroke(self.late_color(delivery), 1.25).dashed();
             scene.path().polyline(corners.chain([at])).draw(style);
-        } else if delivery.ending == Some(Ending::Lost) {
+        } else if delivery.purpose.ending == Some(Ending::Lost) {
             scene.line(start, at, Style::stroke(Color::Line, 1.0));
         } else {
             let color = if self.picture.followed.is_some() { Color::Gray } else { Color::Line };
@@ -202,8 +202,9 @@ impl Painter<'_> {
     }
 
     fn draw_delivery(&self, scene: &mut Scene, delivery: &Delivery) {
-        let (at, radius, value) = (self.position(delivery), self.vote_radius, delivery.value);
-        let ending = delivery.ending.filter(|_| delivery.ended <= self.picture.now);
+        let (at, radius, value) =
+            (self.position(delivery), self.vote_radius, delivery.purpose.value);
+        let ending = delivery.purpose.ending.filter(|_| delivery.due <= self.picture.now);
         let is_alone = self.picture.followed.is_some() && self.share(delivery) < 0.7;
         let (from, to, shown) = (marked(delivery.from), marked(delivery.to), bit(value));
         let (label, symbol) = match ending {
@@ -241,7 +242,7 @@ impl Painter<'_> {
         let style = scene.typography().label.bold().color(self.late_color(delivery));
         let (at, reach) = (self.position(delivery), self.vote_radius + 4.0);
         let is_ignored =
-            delivery.ending == Some(Ending::Ignored) && delivery.ended <= self.picture.now;
+            delivery.purpose.ending == Some(Ending::Ignored) && delivery.due <= self.picture.now;
         let wordings = [tr!("late: ignored"), tr!("late")];
         let wordings = &wordings[usize::from(!is_ignored || self.picture.followed.is_none())..];
         let (at, style) = match self.picture.followed {

@@ -1,7 +1,8 @@
 //! The rounds of a run of the four voters, read from the record of its messages.
 
 use super::lateness;
-use crate::agreement::{EventKind, MessageEventKind, RecordWriter, SketchedConsensus};
+use crate::agreement::{EventKind, Record, RecordedEvent, SketchedConsensus};
+use crate::record::LoggedMessage;
 use machine::{NodeId, Time};
 use protocols::consensus::voters::valency::Ballots;
 use protocols::consensus::voters::{Rule, VOTERS};
@@ -21,24 +22,17 @@ pub enum Ending {
     Unreceived,
 }
 
-/// One vote on its way to one voter.
+/// The value of a vote, and the end of its way.
 #[derive(Clone, Copy, Debug)]
-pub struct Delivery {
-    /// The message's id.
-    pub id: u32,
-    /// The sender.
-    pub from: NodeId,
-    /// The receiver.
-    pub to: NodeId,
+pub struct Receipt {
     /// The value.
     pub value: Bit,
-    /// The send time.
-    pub sent: Time,
-    /// The time of the arrival or the loss, which may be after the end of the run.
-    pub ended: Time,
-    /// The end of its way, unless the run ends before that.
+    /// The end of its way, unless the run ends before its receiver has read it.
     pub ending: Option<Ending>,
 }
+
+/// One vote on its way to one voter.
+pub type Delivery = LoggedMessage<Receipt>;
 
 /// One round of all voters.
 #[derive(Clone, Debug, Default)]
@@ -77,7 +71,7 @@ impl Round {
 
     /// Returns the time of the round's last event.
     pub fn ended_at(&self) -> Time {
-        let ends = self.deliveries.iter().map(|it| it.ended);
+        let ends = self.deliveries.iter().map(|it| it.due);
         ends.chain(self.finished_at()).fold(self.shown_from, Time::max)
     }
 
@@ -85,17 +79,17 @@ impl Round {
     pub fn counted_by(&self, voter: NodeId) -> impl Iterator<Item = &Delivery> + Clone {
         self.deliveries
             .iter()
-            .filter(move |it| it.to == voter && it.ending == Some(Ending::Counted))
+            .filter(move |it| it.to == voter && it.purpose.ending == Some(Ending::Counted))
     }
 }
 
 impl Rounds {
-    /// Reads a record that has the run's traffic.
-    pub fn of<P: SketchedConsensus>(writer: &RecordWriter<P>, rule: Rule, latency: Time) -> Self {
+    /// Reads a record that has logged the votes.
+    pub fn of<P: SketchedConsensus>(record: &Record<P::Msg>, rule: Rule, latency: Time) -> Self {
         let (all, crashes, decisions) = (Vec::new(), [None; VOTERS], [None; VOTERS]);
         let mut rounds = Self { rule, latency, all, crashes, decisions };
         rounds.round_mut(1);
-        for event in &writer.record.events {
+        for event in &record.events {
             match event.kind {
                 EventKind::Crashed => {
                     _ = rounds.crashes[event.node.index()].get_or_insert(event.at);
@@ -106,12 +100,17 @@ impl Rounds {
                 _ => {}
             }
         }
-        for event in writer.traffic.iter().flatten() {
-            let (flight, ending) = (&event.flight, None);
-            let Some((Some(number), value)) = P::vote(&flight.msg) else { continue };
-            let (id, from, to, sent) = (flight.id.0, flight.from, flight.to, flight.sent);
-            let ended = if event.kind == MessageEventKind::Sent { flight.due } else { event.at };
-            rounds.add(number, event.kind, Delivery { id, from, to, value, sent, ended, ending });
+        let pending = record.messages.all().iter().filter(|it| it.ended.is_none());
+        for message in record.messages.ended_during(Time::ZERO, Time::MAX).chain(pending) {
+            if let Some((Some(number), value)) = P::vote(&message.purpose) {
+                rounds.add(number, message.with_purpose(Receipt { value, ending: None }), record);
+            }
+        }
+        for &(from, to, number) in &record.ignored_votes {
+            let mut votes = rounds.round_mut(number).deliveries.iter_mut();
+            if let Some(vote) = votes.find(|it| (it.from, it.to) == (from, to)) {
+                vote.purpose.ending = Some(Ending::Ignored);
+            }
         }
         for index in 1..rounds.all.len() {
             let before = &rounds.all[index - 1];
@@ -127,28 +126,30 @@ impl Rounds {
         &mut self.all[number as usize - 1]
     }
 
-    fn add(&mut self, number: u32, event: MessageEventKind, mut delivery: Delivery) {
-        let Delivery { id, from, to, value, sent, .. } = delivery;
-        if event == MessageEventKind::Sent && number > 1 {
+    fn add<Msg>(&mut self, number: u32, mut vote: Delivery, record: &Record<Msg>) {
+        let Delivery { from, to, sent, due, purpose: Receipt { value, .. }, .. } = vote;
+        if number > 1 {
             self.round_mut(number - 1).results[from.index()] = Some((sent, value));
         }
-        let others_max = usize::from(self.rule.votes_max()) - 1;
         let round = self.round_mut(number);
         round.votes[from.index()] = Some((sent, value));
-        round.deliveries.retain(|it| it.id != id);
-        // The record has the events in order, so a result that is known here came before the vote.
-        let has_room =
-            round.results[to.index()].is_none() && round.counted_by(to).count() < others_max;
-        delivery.ending = match event {
-            MessageEventKind::Sent => None,
-            MessageEventKind::Arrived if has_room => Some(Ending::Counted),
-            MessageEventKind::Arrived => Some(Ending::Ignored),
+        let resumes =
+            |it: &RecordedEvent| it.at > due && it.node == to && it.kind == EventKind::Resumed;
+        let is_read = || !record.paused_at(due).contains(to) || record.events.iter().any(resumes);
+        vote.purpose.ending = match vote.loss {
+            None => (vote.ended.is_some() && is_read()).then_some(Ending::Counted),
             // The sender has crashed before the vote could leave.
-            MessageEventKind::Lost(LossReason::Dropped) => return,
-            MessageEventKind::Lost(LossReason::Down) => Some(Ending::Unreceived),
-            MessageEventKind::Lost(_) => Some(Ending::Lost),
+            Some(LossReason::Dropped) if record.down_at(due).contains(from) => return,
+            Some(LossReason::Down) => Some(Ending::Unreceived),
+            Some(
+                LossReason::Random
+                | LossReason::Cut
+                | LossReason::Dropped
+                | LossReason::Full
+                | LossReason::Queue,
+            ) => Some(Ending::Lost),
         };
-        round.deliveries.push(delivery);
+        round.deliveries.push(vote);
     }
 
     /// Returns the round that a picture shows at a time.
@@ -158,7 +159,7 @@ impl Rounds {
 
     /// Returns true if a vote takes longer than the others.
     pub fn is_late(&self, delivery: &Delivery) -> bool {
-        delivery.ended > delivery.sent + self.latency
+        delivery.due > delivery.sent + self.latency
     }
 
     /// Returns true if a voter has crashed by a time.

@@ -169,5 +169,5 @@ impl ClusterMonitor {
 
 /// Replays a run and passes every event to `emit`.
 pub fn trace<S: ObservableStore>(run: &Run<S>, emit: &mut dyn FnMut(&figure::TraceEvent)) {
-    run.replay(&mut super::trace::Tracer { names: names(run), each: emit });
+    run.replay(&mut diagram_kit::trace::Tracer(super::trace::ClusterWording(names(run)), emit));
 }

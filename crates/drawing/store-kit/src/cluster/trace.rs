@@ -5,11 +5,11 @@ mod clients;
 
 use super::store::{Cluster, Msg, NEVER_WRITTEN, ObservableStore};
 use diagram_kit::parts::text::{key, register, value, value_or};
-use diagram_kit::{facts, trace};
+use diagram_kit::trace::{Wording, usual_text};
 use figure::{TraceEvent, TraceKind};
-use machine::{NodeId, Time};
-use protocols::store::client::{self, ClientNote, Op, Outcome, Server, WireMessage};
-use sim::{LossReason, NodeNames, Observer, SimEvent};
+use machine::{Machine, NodeId};
+use protocols::store::client::{ClientNote, Note, Op, Outcome, Server, WireMessage};
+use sim::{InFlightMessage, LossReason, NodeNames, SimEvent};
 
 /// The wording of a store's traces. It is fixed, and independent of the wording of pages.
 pub trait Traced: Server {
@@ -19,55 +19,57 @@ pub trait Traced: Server {
     fn trace_note(node: NodeId, note: &Self::Note) -> Option<String>;
 }
 
-/// An observer that converts each simulator event to a trace event.
-pub struct Tracer<'a> {
-    /// The names of the processes.
-    pub names: NodeNames,
-    /// The callback that receives each trace event.
-    pub each: &'a mut dyn FnMut(&TraceEvent),
-}
+/// The wording of the traces of all stores.
+pub struct ClusterWording(pub NodeNames);
 
-impl<S: ObservableStore> Observer<Cluster<S>> for Tracer<'_> {
-    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<S>>) {
-        let name = |node| self.names.name(node);
-        let convert = |text| trace::convert(at, event, text, &name);
-        let traced = match *event {
-            SimEvent::Sent(flight) | SimEvent::Arrived(flight) => {
-                convert(message::<S>(&flight.msg))
-            }
-            SimEvent::Lost(flight, reason) => {
-                convert(message::<S>(&flight.msg)).with_loss_reason(reason, loss(reason))
-            }
-            SimEvent::TimedOut(node, ..) => convert(format!("timeout {}", name(node))),
-            SimEvent::Noted(node, client::Note::Client(note)) => {
-                let mut traced = convert(format!("{} {}", name(node), client_event(*note)));
+impl<S: ObservableStore> Wording<Cluster<S>> for ClusterWording {
+    fn names(&self) -> NodeNames {
+        self.0
+    }
+
+    fn payload(&self, flight: &InFlightMessage<Msg<S>>) -> String {
+        match &flight.msg {
+            WireMessage::Request(_, op, _) => request(*op),
+            WireMessage::Response(_, result, _) => outcome(*result),
+            WireMessage::Peer(peer) => S::trace_message(peer),
+        }
+    }
+
+    fn note(&self, node: NodeId, note: &<Cluster<S> as Machine>::Note) -> Option<String> {
+        match note {
+            Note::Client(note) => Some(format!("{} {}", self.0.name(node), client_event(*note))),
+            Note::Server(note) => S::trace_note(node, note),
+            Note::Reason(_) => None,
+        }
+    }
+
+    fn text(&self, event: &SimEvent<'_, Cluster<S>>) -> Option<String> {
+        let name = |node| self.0.name(node);
+        Some(match *event {
+            SimEvent::Crashed(node) => format!("crash {}", name(node)),
+            SimEvent::Restarted(node, false) => format!("restart {}", name(node)),
+            SimEvent::Restarted(node, true) => format!("restart {} (disk lost)", name(node)),
+            SimEvent::Paused(node) => format!("pause {}", name(node)),
+            SimEvent::Resumed(node) => format!("resume {}", name(node)),
+            SimEvent::ConnectivityChanged(blocked) if blocked.any() => "network cut".to_owned(),
+            SimEvent::ConnectivityChanged(_) => "network whole".to_owned(),
+            SimEvent::Ineffective(missed) => format!("not possible: {}", self.0.write(missed)),
+            _ => usual_text(self, event)?,
+        })
+    }
+
+    fn with_facts(&self, mut traced: TraceEvent, event: &SimEvent<'_, Cluster<S>>) -> TraceEvent {
+        match *event {
+            SimEvent::Lost(_, reason) => traced.with_loss_reason(reason, loss(reason)),
+            SimEvent::Noted(_, Note::Client(note)) => {
                 traced.kind = TraceKind::Client;
                 traced.with_header("client ").with_details([clients::fact(*note)])
             }
-            SimEvent::Noted(node, client::Note::Server(note)) => {
-                let Some(text) = S::trace_note(node, note) else { return };
-                convert(text).with_header("server ").with_details(S::fact(note))
+            SimEvent::Noted(_, Note::Server(note)) => {
+                traced.with_header("server ").with_details(S::fact(note))
             }
-            SimEvent::Noted(_, client::Note::Reason(_))
-            | SimEvent::Held(_)
-            | SimEvent::Released(_) => return,
-            SimEvent::Crashed(node) => convert(format!("crash {}", name(node))),
-            SimEvent::Restarted(node, wiped) => {
-                let disk = if wiped { " (disk lost)" } else { "" };
-                convert(format!("restart {}{disk}", name(node)))
-            }
-            SimEvent::Paused(node) => convert(format!("pause {}", name(node))),
-            SimEvent::Resumed(node) => convert(format!("resume {}", name(node))),
-            SimEvent::ConnectivityChanged(blocked) => {
-                let text = if blocked.any() { "network cut" } else { "network whole" };
-                convert(text.to_owned()).with_details([facts::network(self.names, blocked)])
-            }
-            SimEvent::HoldChanged { .. } => convert(String::new()),
-            SimEvent::Ineffective(missed) => {
-                convert(format!("not possible: {}", self.names.write(missed)))
-            }
-        };
-        (self.each)(&traced);
+            _ => traced,
+        }
     }
 }
 
@@ -92,14 +94,6 @@ fn loss(reason: LossReason) -> &'static str {
         LossReason::Down => "receiver down",
         LossReason::Full => "too many messages",
         LossReason::Queue => "queue full",
-    }
-}
-
-fn message<S: Traced>(msg: &Msg<S>) -> String {
-    match msg {
-        WireMessage::Request(_, op, _) => request(*op),
-        WireMessage::Response(_, result, _) => outcome(*result),
-        WireMessage::Peer(peer) => S::trace_message(peer),
     }
 }
 

@@ -98,6 +98,17 @@ impl Rule {
     }
 }
 
+impl State {
+    /// Counts a vote of the present round, or keeps a vote of a later one.
+    fn count(&mut self, vote: Vote) {
+        if self.vote.is_some_and(|own| own.round == vote.round) {
+            self.counts[usize::from(vote.value)] += 1;
+        } else {
+            self.early.push(vote);
+        }
+    }
+}
+
 impl Voters {
     fn begin_round(&self, me: NodeId, state: &mut State, vote: Vote, out: &mut Effects<Self>) {
         out.note(Note::EnteredRound(vote.round));
@@ -108,18 +119,19 @@ impl Voters {
         (state.vote, state.counts, state.has_timed_out) = (Some(vote), [0; 2], false);
         state.counts[usize::from(vote.value)] = 1;
         for early in std::mem::take(&mut state.early) {
-            self.count(state, early);
+            state.count(early);
         }
     }
 
-    /// Counts a vote, keeps it for its round, or ignores it because it is late.
-    fn count(&self, state: &mut State, vote: Vote) {
-        let round = state.vote.map_or(u32::MAX, |own| own.round);
-        if vote.round > round {
-            state.early.push(vote);
-        } else if vote.round == round && state.counts.iter().sum::<u8>() < self.rule.votes_max() {
-            state.counts[usize::from(vote.value)] += 1;
-        }
+    /// Returns true if a vote is early enough to count, now or once its round begins.
+    fn has_room(&self, state: &State, vote: Vote) -> bool {
+        let Some(own) = state.vote.filter(|own| own.round <= vote.round) else { return false };
+        let count = if own.round == vote.round {
+            state.counts.iter().sum()
+        } else {
+            1 + state.early.iter().filter(|it| it.round == vote.round).count() as u8
+        };
+        count < self.rule.votes_max()
     }
 
     /// Finishes each round for which the voter has enough votes.
@@ -159,7 +171,8 @@ impl Machine for Voters {
 
     fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
         match event {
-            Event::Message { msg, .. } => self.count(state, msg),
+            Event::Message { msg, .. } if self.has_room(state, msg) => state.count(msg),
+            Event::Message { from, msg } => out.note(Note::Ignored(from, msg.round)),
             Event::Timeout(()) => state.has_timed_out = true,
             Event::Command(_) | Event::Chosen(_) => {}
         }

@@ -82,9 +82,9 @@ fn commit(params: &Params) -> AtomicCommit {
 
 /// Returns the time after which two-phase commit shows nothing new. A blocked run lasts until the
 /// participants have repeated their votes in vain.
-fn commit_end(record: &Record) -> Option<Time> {
+fn commit_end(record: &Record<crate::protocol::Msg>) -> Option<Time> {
     record.end_time().or_else(|| {
-        let last = record.events.last()?.at;
+        let last = record.state_changes(Time::MAX).next_back()?.at;
         record.down_at(last).contains(COORDINATOR).then(|| last + STEP * RETRY_STEPS)
     })
 }

@@ -82,13 +82,13 @@ impl Workbench<'_> {
             Some(match (&event.kind, event.node == COORDINATOR) {
                 (EventKind::Crashed, true) => crash(tr!("The coordinator {name} crashes.")),
                 (EventKind::Crashed, false) => crash(tr!("The participant {name} crashes.")),
-                (EventKind::Restarted, true) => {
+                (EventKind::Restarted(_), true) => {
                     restart(tr!("The coordinator {name} restarts from its disk."))
                 }
-                (EventKind::Restarted, false) => {
+                (EventKind::Restarted(_), false) => {
                     restart(tr!("The participant {name} restarts from its disk."))
                 }
-                (EventKind::Noted(_), _) => return None,
+                _ => return None,
             })
         });
         cues.take(FAULTS_MAX).collect()

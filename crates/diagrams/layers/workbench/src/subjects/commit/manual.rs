@@ -52,9 +52,9 @@ pub(crate) static MANUAL_COMMIT: Descriptor = Descriptor {
 pub(crate) fn ending(run: WorkbenchRun, params: &Params) -> WorkbenchRun {
     run.ending_after(params.step() * 3 / 2, |writer| {
         let record = &writer.record;
+        let last_change = record.state_changes(Time::MAX).next_back().map(|event| event.at);
         // A held message may stay in flight forever.
-        let message = record.silent_since().or(record.arrivals.last().map(|(at, _)| *at));
-        Some(message.max(record.events.last().map(|event| event.at)).unwrap_or(Time::ZERO))
+        last_change.max(Some(record.last_message_end))
     })
 }
 
@@ -158,9 +158,9 @@ impl Workbench<'_> {
     fn in_sequence(self, mut cues: Vec<Cue>) -> Vec<Cue> {
         let events = &self.narrator().record().events;
         let restarts = |at| {
-            events
-                .iter()
-                .any(|it| (it.at, it.node, &it.kind) == (at, COORDINATOR, &EventKind::Restarted))
+            events.iter().any(|it| {
+                (it.at, it.node) == (at, COORDINATOR) && matches!(it.kind, EventKind::Restarted(_))
+            })
         };
         machine::sort_by_key(&mut cues, |cue| {
             let rank = match cue.kind {
@@ -214,7 +214,7 @@ impl Workbench<'_> {
                 (EventKind::Noted(Note::Suspects(_)), false) => {
                     (CueKind::TimedOut, tr!("{name} times out before it has voted, and aborts."))
                 }
-                (EventKind::Restarted, true) if decided.contains(node) => (
+                (EventKind::Restarted(_), true) if decided.contains(node) => (
                     CueKind::Decision,
                     tr!("The coordinator {name} sends its stored decision again."),
                 ),

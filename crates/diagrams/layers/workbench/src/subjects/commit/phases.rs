@@ -2,7 +2,7 @@
 
 use super::atomic_commit::{COMMIT, COORDINATOR, Message, STARTED, YES};
 use crate::protocol::{Msg, Protocol};
-use diagram_kit::agreement::{ConsensusRun, EventKind, Record, RecordedEvent};
+use diagram_kit::agreement::{ConsensusRun, EventKind};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Note;
@@ -102,31 +102,7 @@ pub fn periods(run: &ConsensusRun<Protocol>) -> Vec<Period> {
     all.iter().flat_map(|node| periods_of(run, node)).collect()
 }
 
-/// A change that can affect the phase of a process.
-enum Change<'a> {
-    /// An event at the process or at the coordinator.
-    Event(&'a RecordedEvent),
-    /// The coordinator is paused (true) or resumes.
-    Pause(bool),
-    /// The link to the coordinator is cut (true) or works.
-    Cut(bool),
-}
-
-/// Returns the changes that concern `node`, in time order.
-fn changes(record: &Record, node: NodeId) -> Vec<(Time, Change<'_>)> {
-    let events = record.events.iter().filter(|event| [node, COORDINATOR].contains(&event.node));
-    let pauses = record.pauses.iter().filter(|(_, paused, _)| *paused == COORDINATOR);
-    let cuts = record.blocked_links.iter().map(|(at, links)| {
-        let is_cut = links.is_blocked(node, COORDINATOR) || links.is_blocked(COORDINATOR, node);
-        (*at, Change::Cut(is_cut))
-    });
-    let mut changes: Vec<_> = events.map(|event| (event.at, Change::Event(event))).collect();
-    changes.extend(pauses.map(|&(at, _, is_paused)| (at, Change::Pause(is_paused))).chain(cuts));
-    machine::sort_by_key(&mut changes, |(at, _)| *at);
-    changes
-}
-
-/// Replays the changes that concern `node`. A prepared participant is first taken to be blocked
+/// Replays the events that concern `node`. A prepared participant is first taken to be blocked
 /// whenever it cannot reach the coordinator. [`unblock`] corrects that if it learns the decision
 /// anyway.
 fn periods_of(run: &ConsensusRun<Protocol>, node: NodeId) -> Vec<Period> {
@@ -137,25 +113,29 @@ fn periods_of(run: &ConsensusRun<Protocol>, node: NodeId) -> Vec<Period> {
     let mut periods: Vec<Period> =
         stored.map(|phase| open((phase, None), Time::ZERO)).into_iter().collect();
     let (mut down, mut is_paused, mut is_cut) = (NodeSet::default(), false, false);
-    for (at, change) in changes(&run.record().record, node) {
-        match change {
-            Change::Pause(paused) => is_paused = paused,
-            Change::Cut(cut) => is_cut = cut,
-            Change::Event(event) => match event.kind {
-                EventKind::Crashed => _ = down.insert(event.node),
-                EventKind::Restarted => {
-                    down.remove(event.node);
-                    is_paused &= event.node != COORDINATOR;
-                }
-                EventKind::Noted(_) if event.node != node => {}
-                EventKind::Noted(STARTED) => stored = Some(Phase::Collecting),
-                EventKind::Noted(Note::Adopted(YES)) => stored = Some(Phase::Prepared),
-                EventKind::Noted(Note::Decided(value)) => {
-                    unblock(&mut periods);
-                    stored = Some(if value == COMMIT { Phase::Committed } else { Phase::Aborted });
-                }
-                EventKind::Noted(_) => {}
-            },
+    let record = &run.record().record;
+    let mut cuts = record.blocked_links.iter().map(|(_, links)| {
+        links.is_blocked(node, COORDINATOR) || links.is_blocked(COORDINATOR, node)
+    });
+    for event in &record.events {
+        let (at, is_coordinator) = (event.at, event.node == COORDINATOR);
+        match event.kind {
+            EventKind::ConnectivityChanged => is_cut = cuts.next() == Some(true),
+            EventKind::Paused => is_paused |= is_coordinator,
+            EventKind::Resumed => is_paused &= !is_coordinator,
+            EventKind::Crashed => _ = down.insert(event.node),
+            EventKind::Restarted(_) => {
+                down.remove(event.node);
+                is_paused &= !is_coordinator;
+            }
+            EventKind::Noted(_) if event.node != node => {}
+            EventKind::Noted(STARTED) => stored = Some(Phase::Collecting),
+            EventKind::Noted(Note::Adopted(YES)) => stored = Some(Phase::Prepared),
+            EventKind::Noted(Note::Decided(value)) => {
+                unblock(&mut periods);
+                stored = Some(if value == COMMIT { Phase::Committed } else { Phase::Aborted });
+            }
+            EventKind::Noted(_) | EventKind::Held(_) | EventKind::Released(_) => {}
         }
         let obstacle = down
             .contains(COORDINATOR)

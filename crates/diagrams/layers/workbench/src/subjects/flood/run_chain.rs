@@ -10,16 +10,17 @@ use crate::setup::{ROUND, simulation};
 use diagram_kit::agreement::notation::{bit, circle};
 use diagram_kit::parts::label::try_fit;
 use diagram_kit::parts::text::series;
+use diagram_kit::record::{EventKind, RunRecord};
 use figure::names::node::marked;
 use figure::sentences;
 use figure::sketch::Fill;
 use i18n::tr;
 use layers_shared::STEP;
 use layers_shared::params::{CHAIN_RUNS, Params};
-use machine::{NodeId, NodeSet, Time};
-use protocols::consensus::{Bit, Consensus};
+use machine::{NodeId, NodeSet};
+use protocols::consensus::{Bit, Consensus, Note};
 use scene::{Color, Rect, Scene, Shape, Style, TextStyle};
-use sim::{Intervention, Observer, PlannedIntervention, Setup, SimEvent, World};
+use sim::{Intervention, PlannedIntervention, Setup, World};
 
 /// The number of processes in the chain.
 pub const PROCESSES: u64 = 4;
@@ -116,22 +117,17 @@ struct Process {
 #[derive(Default)]
 struct Column([Process; PROCESSES as usize]);
 
-impl Observer<Protocol> for Column {
-    fn on_event(&mut self, _: Time, event: &SimEvent<'_, Protocol>) {
-        match *event {
-            SimEvent::Arrived(it) => self.0[it.to.index()].inbox.push((it.from, it.msg.clone())),
-            SimEvent::Crashed(node) => self.0[node.index()].has_crashed = true,
-            _ => {}
-        }
-    }
-}
-
 impl Column {
     fn simulate(setup: &Setup<Protocol>, rounds: u64) -> Self {
-        let mut column = Self::default();
-        let mut world = World::new(setup, &mut column);
-        world.run(setup, ROUND * rounds + STEP, &mut column);
+        let (mut column, mut record) = (Self::default(), RunRecord::<Msg, Note>::default());
+        let mut world = World::new(setup, &mut record);
+        world.run(setup, ROUND * rounds + STEP, &mut record);
         for (node, process) in (0..).map(NodeId).zip(&mut column.0) {
+            let received =
+                record.messages.all().iter().filter(|it| it.to == node && it.arrival().is_some());
+            process.inbox = received.map(|it| (it.from, it.purpose.clone())).collect();
+            process.has_crashed =
+                record.events.iter().any(|it| it.node == node && it.kind == EventKind::Crashed);
             process.proposal = setup.machine.inputs()[node.index()];
             process.decision = world.state(node).and_then(Protocol::decision);
             // The order of arrivals within a round has no meaning.
