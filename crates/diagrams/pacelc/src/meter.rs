@@ -36,51 +36,56 @@ impl Quantity {
         }
     }
 
-    /// Returns the long and the short wording of the unit that follows the number.
-    fn units(self, tally: Tally) -> [String; 2] {
+    /// Returns the wordings of the unit that follows the number, longest first.
+    fn units(self, tally: Tally) -> [String; 3] {
         let Tally { requests, reads, .. } = tally;
-        let (fail, stale) =
-            (tr!("after a share of requests" => "fail"), tr!("after 1 of 3" => "stale"));
-        let (long, short) = match self {
+        let fail = tr!("after a share of requests" => "fail");
+        let stale = tr!("after 1 of 3" => "stale");
+        let (long, medium, short) = match self {
             Self::Failed if !tally.is_weighted(requests) => (
-                tr!("after 1 of 3" => "finished request fails" | "finished requests fail" % requests),
+                &*tr!("after 1 of 3" => "finished request fails" | "finished requests fail" % requests),
+                fail,
                 fail,
             ),
-            Self::Failed => (fail.to_owned(), fail),
+            Self::Failed => (fail, fail, fail),
             Self::Stale if !tally.is_weighted(reads) => (
-                tr!("after 1 of 3" => "answered read is stale" | "answered reads are stale" % reads),
+                &*tr!("after 1 of 3" => "answered read is stale" | "answered reads are stale" % reads),
+                stale,
                 stale,
             ),
-            Self::Stale if tally.omits_many() && tally.stale > 0 => {
-                (tr!("after a percentage" => "of answered reads are stale").to_owned(), stale)
+            Self::Stale if tally.omits_many() && tally.stale > 0 => (
+                tr!("after a percentage" => "of answered reads are stale"),
+                tr!("after a percentage" => "stale answers"),
+                stale,
+            ),
+            Self::Stale => {
+                let unit = tr!("after a percentage" => "stale reads");
+                (unit, unit, stale)
             }
-            Self::Stale => (tr!("after a percentage" => "stale reads").to_owned(), stale),
-            Self::Latency(_) if tally.median_fails => (
-                tr!("after the word failed" => "(typical read)").to_owned(),
-                tr!("after the word failed" => "(median)"),
-            ),
-            Self::Latency(_) => (
-                tr!("after a duration" => "per typical read").to_owned(),
-                tr!("after a duration" => "per read"),
-            ),
+            Self::Latency(_) if tally.median_fails => {
+                let unit = tr!("after the word failed" => "(typical read)");
+                (unit, unit, tr!("after the word failed" => "(median)"))
+            }
+            Self::Latency(_) => {
+                let unit = tr!("after a duration" => "per read");
+                (tr!("after a duration" => "per typical read"), unit, unit)
+            }
         };
-        [long, short.to_owned()]
+        [long, medium, short].map(str::to_owned)
     }
 
     /// Returns the number, or a dash if no request has been counted, and the wordings of its unit,
     /// longest first. Every wording has the qualifiers of the measurement.
     pub fn texts(self, tally: Tally) -> (String, [String; 3]) {
-        let (measurement, [long, short]) = (self.measurement(tally), self.units(tally));
-        let mut number = None;
-        let qualified = measurement.describe(|text| {
-            number = Some(text);
-            long.clone()
+        let (measurement, units) = (self.measurement(tally), self.units(tally));
+        let Measurement::Value(_) = measurement else { return (measurement.to_string(), units) };
+        let (mut number, [long, medium, short]) = (String::new(), units);
+        let long = measurement.describe(|text| {
+            number = text;
+            long
         });
-        let Some(number) = number else {
-            return (measurement.to_string(), [long.clone(), long, short]);
-        };
-        let [long, short] = [long, short].map(|unit| measurement.describe_briefly(|_| unit));
-        (number, [qualified, long, short])
+        let [medium, short] = [medium, short].map(|unit| measurement.describe_briefly(|_| unit));
+        (number, [long, medium, short])
     }
 
     /// Draws the meter into `area`. The numbers of an `outdated` tally are pale. `earlier` is the
@@ -102,8 +107,9 @@ impl Quantity {
         } as f32;
         let is_empty = if self == Self::Failed { tally.requests == 0 } else { tally.reads == 0 };
         let color = match self {
+            Self::Latency(_) if tally.median_fails && !outdated => Color::Red,
             _ if outdated || share <= 0.0 => Color::Muted,
-            Self::Latency(_) if !tally.median_fails => Color::Ink,
+            Self::Latency(_) => Color::Ink,
             _ => Color::Red,
         };
         let is_bar = matches!(self, Self::Latency(_));

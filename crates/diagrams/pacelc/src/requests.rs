@@ -176,7 +176,7 @@ pub struct Tally {
     /// The median latency of the reads, with the same weight for every client, if any read has
     /// succeeded. A failed read counts as its timeout.
     pub median_read: Option<Time>,
-    /// True if that median is a failed read.
+    /// True if the median read has failed.
     pub median_fails: bool,
     /// The fraction of requests that failed, corrected for waiting clients.
     pub failure_rate: f64,
@@ -208,9 +208,10 @@ impl Tally {
             Outcome::FailedRead => Some((NO_ANSWER, it.client.index())),
             Outcome::Written | Outcome::FailedWrite => None,
         });
-        let median = client_median(latencies.collect()).filter(|_| reads > 0);
+        let median = client_median(latencies.collect());
         let median_fails = median == Some(NO_ANSWER);
         let median_read = if median_fails { Some(clients.timeout) } else { median };
+        let median_read = median_read.filter(|_| reads > 0);
         let is_scripted = clients.pace == Pace::Manual;
         Self {
             requests,

@@ -67,12 +67,12 @@ pub fn draw_whole(tree: &Tree<'_>, cards: &[Card; 4], scene: &mut Scene) {
     let overhang = this_run_size(scene).1 / 2.0;
     let is_narrow = area.w < 520.0;
     // The leaves of steady traffic have two measurements with their qualifiers.
-    let leaf_share = if tree.at.params.values.is_steady() { 1.3 } else { 1.0 };
+    let leaf_share = if tree.at.params.values.is_steady() { 1.1 } else { 1.0 };
     let spans = [Share(if is_narrow { 0.66 } else { 0.95 }), Share(leaf_share), Fixed(overhang)];
     let [top, row, _] = area.rows(spans, 0.0);
     let gap = if is_narrow { 3.0 } else { 10.0 };
     let leaves = [0, 1, 2, 3].map(|it| row.column(it / 2, 2, gap * 2.5).column(it % 2, 2, gap));
-    draw_questions(tree, leaves, (top.y, (top.h * 0.33).min(50.0)), scene);
+    draw_questions(tree, leaves, (top.y, (top.h * 0.33).clamp(33.0, 50.0)), scene);
     for (index, card) in cards.iter().enumerate() {
         draw_leaf(tree, (index, card), leaves[index], scene);
     }
@@ -174,7 +174,7 @@ fn draw_measurements(card: &Card, area: Rect, style: TextStyle, scene: &mut Scen
     }
     let text = scene.typography().label;
     for (row, quantity, style) in [(0, price, text.bold().color(color)), (1, other, text)] {
-        let (number, units) = quantity.texts(tally);
+        let (number, [_, units @ ..]) = quantity.texts(tally);
         let wordings = units.map(|unit| tr!("number and unit" => "{number} {unit}"));
         scene.fit_text(area.row(row, 2, 0.0), &wordings.each_ref().map(String::as_str), style);
     }

@@ -100,6 +100,14 @@ fn a_heal_does_not_end_the_unavailability_of_a_store_that_never_elects_a_leader(
 }
 
 #[test]
+fn a_heal_ends_the_unavailability_only_if_something_succeeds_afterwards() {
+    let link = format!("{CAP}&n=3&lat=40ms&seed=732&ev=pC@0.85,ic1-1@0.95,ic2-0@1.25,h@2.2");
+    let titles =
+        ["", ",ic2-0@2.7"].map(|more| run(&format!("{link}{more}")).report().headline.title);
+    assert_eq!(titles, ["Not available", "Not available until the heal"]);
+}
+
+#[test]
 fn the_result_counts_the_requests_that_the_picture_has() {
     let figure = run(&format!("{CAP}&n=3&lat=40ms&seed=732&ev=pC@0.85,ic1-1@0.95,ic2-0@1.25"));
     assert!(result(&figure).contains("1 of 2 requests was refused"), "{}", result(&figure));

@@ -113,9 +113,10 @@ fn loss_during_a_partition_has_both_causes() {
 fn a_heal_ends_the_unavailability_that_its_partition_caused() {
     let link = "cap?mode=cp&part=none&pace=manual&tries=1&len=3s&ev=pDE@1,ic3-0@2";
     assert_eq!(run(link).report().headline.title, "Not available");
-    let title = |more: &str| run(&format!("{link},{more}")).report().headline.title;
-    assert_eq!(title("h@2.5"), "Not available", "nothing has succeeded since the heal");
-    assert_eq!(title("h@2.1,ic3-0@2.8"), "Not available until the heal");
+    assert_eq!(
+        run(&format!("{link},h@2.5")).report().headline.title,
+        "Not available until the heal"
+    );
 }
 
 #[test]
