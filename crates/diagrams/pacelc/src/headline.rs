@@ -48,7 +48,8 @@ fn plain_headline(outcome: &PacelcOutcome<'_>) -> Headline {
                 DuringPartition::Consistent => with_other_branch(failures, outcome),
                 DuringPartition::Available if outcome.random_fault().is_some() => failures,
                 DuringPartition::Available => {
-                    with_remark(failures, tr!("The store is PA: it can be inconsistent."))
+                    let long = tr!("The store is PA: it can be inconsistent.");
+                    with_either(failures, [long, tr!("The store is PA.")])
                 }
             };
             (title, sentence, "available")
@@ -89,23 +90,24 @@ fn plain_headline(outcome: &PacelcOutcome<'_>) -> Headline {
     Headline::new(Tone::Violated, title, sentence).explained_by(verdict)
 }
 
+/// Appends the first wording of a remark that fits.
+fn with_either(sentence: String, [long, short]: [&str; 2]) -> String {
+    let text = with_remark(sentence.clone(), long);
+    if text == sentence { with_remark(sentence, short) } else { text }
+}
+
 /// Adds the read without a partition to a sentence. In a short run, or if that read has failed, a
 /// random fault needs the room.
 fn with_other_branch(sentence: String, outcome: &PacelcOutcome<'_>) -> String {
     let is_disturbed = outcome.random_fault().is_some();
     match outcome.otherwise.typical_read() {
         _ if is_disturbed && outcome.at.params.values.is_short() => sentence,
-        Measurement::Value(_) if outcome.has_single_read() => {
-            let median = outcome.otherwise.typical_read();
+        median @ Measurement::Value(_) if outcome.has_single_read() => {
             with_remark(sentence, &tr!("Otherwise, the read took {median}."))
         }
         median @ Measurement::Value(_) => {
             let long = tr!("Otherwise, a typical read took {median}.");
-            let text = with_remark(sentence.clone(), &long);
-            match text == sentence {
-                true => with_remark(sentence, &tr!("Else, a typical read took {median}.")),
-                false => text,
-            }
+            with_either(sentence, [&long, &tr!("Else, a typical read took {median}.")])
         }
         Measurement::Failed if !is_disturbed => with_remark(sentence, &typical_read_failed()),
         Measurement::Failed | Measurement::Unfinished => sentence,
@@ -122,7 +124,13 @@ fn no_reads(outcome: &PacelcOutcome<'_>) -> Headline {
     let (answered, requests) = (report.shown_total().answered, report.shown_total().begun());
     let has_requests = settings.is_scenario() && requests > 0;
     let only_writes = has_requests && !report.operations().iter().any(is_read);
-    if report.now < settings.length && !only_writes {
+    // A forked run has its read without a partition in another run.
+    let is_over = outcome.open_requests(Phase::Partitioned).next().is_none();
+    if outcome.otherwise.reads > 0 && is_over {
+        let sentence = tr!("During the partition, no request failed and no read was stale.");
+        let sentence = with_other_branch(sentence.to_owned(), outcome);
+        Headline::new(Tone::Measured, tr!("No failure, no stale read"), sentence)
+    } else if report.now < settings.length && !only_writes {
         let sentence = tr!("No read has returned outside a partition yet.");
         Headline::new(Tone::Waiting, tr!("Waiting for reads"), sentence)
     } else if has_requests {

@@ -71,6 +71,13 @@ fn the_result_names_the_random_fault_and_the_cure_removes_it() {
 }
 
 #[test]
+fn the_result_does_not_deny_the_read_of_the_branch_without_a_partition() {
+    let text =
+        result(&run(&format!("{PACELC}&fork=on&in=dub.fra.iad&seed=4&crash=40&p=available")));
+    assert!(text.starts_with("No failure, no stale read.") && text.contains("read took"), "{text}");
+}
+
+#[test]
 fn a_weighted_share_names_its_weights_and_the_result_has_the_failures_of_both_branches() {
     let text = result(&run(&format!("{PACELC}&db=etcd&crash=17")));
     assert!(text.contains("(2 of 52, time-weighted 49 %) and during one ("), "{text}");
