@@ -42,7 +42,7 @@ impl Trial {
         let mut flights = log.messages.all().to_vec();
         flights.retain(|it| it.sent < crash);
         let sent = flights.len();
-        flights.retain(|it| it.is_doomed);
+        flights.retain(|it| it.expected_loss.is_some());
         let link = |it: &Flight| (it.from.min(it.to), it.from.max(it.to));
         let mistake = log.changes.iter().find(|(at, node, change)| match change {
             _ if *at >= crash || !nodes.contains(node) => false,
@@ -82,6 +82,7 @@ pub struct NodeState {
 
 /// The played part of a measurement. Its times are on the measurement's clock.
 pub struct Excerpt {
+    kind: EvidenceKind,
     pub log: Log,
     /// The messages that are in flight during the excerpt.
     pub flights: Vec<Flight>,
@@ -132,6 +133,7 @@ impl Excerpt {
         let lead = if has_losses { params.network.latency.max(Time::ms(1)) } else { Time::ZERO };
         let speed = (end - start).as_us() / (params.run_length() - lead).as_us() + 1;
         Self {
+            kind: params.kind,
             log,
             flights,
             nodes,
@@ -177,7 +179,7 @@ impl Excerpt {
 
     /// Returns true if a message makes its receiver suspect the crashed subject.
     pub fn carries_suspicion(&self, flight: &Flight) -> bool {
-        matches!(self.log.kind, EvidenceKind::Ring | EvidenceKind::Swim)
+        matches!(self.kind, EvidenceKind::Ring | EvidenceKind::Swim)
             && self.detections.contains(&(flight.due, flight.to))
             && self.state(flight.from, flight.sent).suspects
     }

@@ -3,7 +3,8 @@
 use super::params::EvidenceKind;
 use diagram_kit::record::{LoggedMessage, MessageLog};
 use i18n::tr;
-use machine::{NodeId, Time};
+use machine::{Machine, NodeId, Time};
+use protocols::detector::attestation::Message::{Answer, Certificate, Request};
 use protocols::detector::attestation::{self, Attestation, SUBJECT};
 use protocols::detector::estimate::Method;
 use protocols::detector::monitor::{HeartbeatMonitor, Msg};
@@ -63,93 +64,107 @@ pub enum Change {
 }
 
 /// The record of a run.
+#[derive(Default)]
 pub struct Log {
-    pub kind: EvidenceKind,
     pub messages: MessageLog<Purpose>,
     /// The changes, in time order for each node.
     pub changes: Vec<(Time, NodeId, Change)>,
 }
 
-impl Log {
-    /// Creates a log of one kind's messages.
-    pub fn new(kind: EvidenceKind) -> Self {
-        Self { kind, messages: MessageLog::default(), changes: Vec::new() }
+/// A function that receives each change, with its time and its node.
+pub type OnChange<'a> = dyn FnMut(Time, NodeId, Change) + 'a;
+
+/// A protocol that provides some kinds of evidence.
+pub trait Detector: Machine {
+    /// Returns the purpose of a message, unless the message is no evidence of this kind.
+    fn purpose(kind: EvidenceKind, from: NodeId, message: &Self::Msg) -> Option<Purpose>;
+    /// Reports the changes that an event shows.
+    fn changes(kind: EvidenceKind, at: Time, event: &SimEvent<'_, Self>, report: &mut OnChange<'_>);
+}
+
+/// Quorum reads and certificates.
+impl Detector for Attestation {
+    fn purpose(kind: EvidenceKind, from: NodeId, message: &Self::Msg) -> Option<Purpose> {
+        Some(match message {
+            Request(_) if from == SUBJECT => Purpose::Heartbeat,
+            Request(_) => Purpose::Read,
+            Answer(..) if kind == EvidenceKind::Certificate => Purpose::Signature,
+            Answer(..) => Purpose::Reply,
+            Certificate(_) => Purpose::Certificate,
+        })
     }
 
-    /// Records an event of quorum reads or certificates.
-    pub fn on_quorum_event(&mut self, at: Time, event: &SimEvent<'_, Attestation>) {
-        use attestation::Message::{Answer, Certificate, Request};
-        self.messages.on_event(at, event, |message| {
-            let purpose = match message.msg {
-                Request(_) if message.from == SUBJECT => Purpose::Heartbeat,
-                Request(_) => Purpose::Read,
-                Answer(..) if self.kind == EvidenceKind::Certificate => Purpose::Signature,
-                Answer(..) => Purpose::Reply,
-                Certificate(_) => Purpose::Certificate,
-            };
-            Some((None, purpose))
-        });
+    fn changes(_: EvidenceKind, at: Time, event: &SimEvent<'_, Self>, report: &mut OnChange<'_>) {
         match *event {
             SimEvent::Arrived(message) if matches!(message.msg, Certificate(_)) => {
-                self.changes.push((at, message.to, Change::Renewed(SUBJECT)));
+                report(at, message.to, Change::Renewed(SUBJECT));
             }
             // The protocol reports no successful read, but an expiry reveals when its timer began.
-            SimEvent::TimedOut(node, attestation::Timer::Expiry, set) => self.changes.extend([
-                (set, node, Change::Renewed(SUBJECT)),
-                (set, node, Change::Suspects(false)),
-                (at, node, Change::Suspects(true)),
-            ]),
+            SimEvent::TimedOut(node, attestation::Timer::Expiry, set) => {
+                report(set, node, Change::Renewed(SUBJECT));
+                report(set, node, Change::Suspects(false));
+                report(at, node, Change::Suspects(true));
+            }
             _ => {}
         }
     }
+}
 
-    /// Records an event of heartbeats or of SWIM, which share a run.
-    pub fn on_heartbeat_event(&mut self, at: Time, event: &SimEvent<'_, HeartbeatMonitor>) {
-        let is_swim = self.kind == EvidenceKind::Swim;
+/// Heartbeats and SWIM, which share a run.
+impl Detector for HeartbeatMonitor {
+    fn purpose(kind: EvidenceKind, _: NodeId, message: &Msg) -> Option<Purpose> {
+        let purpose = match message {
+            Msg::Swim(msg) if msg.kind == swim::Kind::Ack => Purpose::Reply,
+            Msg::Swim(_) | Msg::Probe => Purpose::Ping,
+            Msg::Alive(_) | Msg::Suspects(_) => Purpose::Heartbeat,
+        };
+        (matches!(message, Msg::Swim(_)) == (kind == EvidenceKind::Swim)).then_some(purpose)
+    }
+
+    fn changes(
+        kind: EvidenceKind,
+        at: Time,
+        event: &SimEvent<'_, Self>,
+        report: &mut OnChange<'_>,
+    ) {
+        let is_swim = kind == EvidenceKind::Swim;
         let method = if is_swim { Method::Swim } else { Method::Fixed };
-        self.messages.on_event(at, event, |message| {
-            let purpose = match &message.msg {
-                Msg::Swim(msg) if msg.kind == swim::Kind::Ack => Purpose::Reply,
-                Msg::Swim(_) | Msg::Probe => Purpose::Ping,
-                Msg::Alive(_) | Msg::Suspects(_) => Purpose::Heartbeat,
-            };
-            (matches!(message.msg, Msg::Swim(_)) == is_swim).then_some((None, purpose))
-        });
         match *event {
             SimEvent::Arrived(message)
                 if !is_swim && message.from == SUBJECT && matches!(message.msg, Msg::Alive(_)) =>
             {
-                self.changes.push((at, message.to, Change::Renewed(SUBJECT)));
+                report(at, message.to, Change::Renewed(SUBJECT));
             }
             SimEvent::Noted(node, note) if note.node == SUBJECT && note.method == method => {
-                self.changes.push((at, node, Change::Suspects(note.suspects)));
+                report(at, node, Change::Suspects(note.suspects));
             }
             _ => {}
         }
     }
+}
 
-    /// Records an event of a lock. Messages to and from the storage are no evidence.
-    pub fn on_lock_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<Lock>>) {
-        self.messages.on_event(at, event, |message| {
-            let WireMessage::Peer(peer) = &message.msg else { return None };
-            let purpose = match peer {
-                PeerMessage::Acquire(_) if message.from == SUBJECT => Purpose::Renew,
-                PeerMessage::Acquire(_) => Purpose::Acquire,
-                PeerMessage::Grant(..) => Purpose::Grant,
-                PeerMessage::Deny(..) => Purpose::Deny,
-                _ => return None,
-            };
-            Some((None, purpose))
-        });
-        if let SimEvent::Noted(node, Note::Server(note)) = *event {
-            let change = match *note {
-                lock::Note::Granted(_, holder) => Change::Renewed(holder),
-                lock::Note::Ended(_) => Change::Expired,
-                lock::Note::StartedRelying(_) => Change::Holds(true),
-                lock::Note::StoppedRelying(_) => Change::Holds(false),
-                _ => return,
-            };
-            self.changes.push((at, node, change));
-        }
+/// A lock. Messages to and from the storage are no evidence.
+impl Detector for Cluster<Lock> {
+    fn purpose(_: EvidenceKind, from: NodeId, message: &Self::Msg) -> Option<Purpose> {
+        let WireMessage::Peer(peer) = message else { return None };
+        Some(match peer {
+            PeerMessage::Acquire(_) if from == SUBJECT => Purpose::Renew,
+            PeerMessage::Acquire(_) => Purpose::Acquire,
+            PeerMessage::Grant(..) => Purpose::Grant,
+            PeerMessage::Deny(..) => Purpose::Deny,
+            _ => return None,
+        })
+    }
+
+    fn changes(_: EvidenceKind, at: Time, event: &SimEvent<'_, Self>, report: &mut OnChange<'_>) {
+        let SimEvent::Noted(node, Note::Server(note)) = *event else { return };
+        let change = match *note {
+            lock::Note::Granted(_, holder) => Change::Renewed(holder),
+            lock::Note::Ended(_) => Change::Expired,
+            lock::Note::StartedRelying(_) => Change::Holds(true),
+            lock::Note::StoppedRelying(_) => Change::Holds(false),
+            _ => return,
+        };
+        report(at, node, change);
     }
 }

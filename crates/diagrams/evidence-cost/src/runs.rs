@@ -6,33 +6,27 @@
 //! runs lose no messages and have a fixed seed, so that a cost depends only on the settings.
 
 use super::diagram::cluster_config;
-use super::log::Log;
+use super::log::{Change, Detector, Log, Purpose};
 use super::params::{EvidenceKind, Params};
 use super::suspicions::PROXIES;
 use diagram_kit::batch::{AuxiliaryRun, Batch};
 use machine::{Machine, Ratio, Time};
 use protocols::detector::attestation::{Attestation, SUBJECT};
-use protocols::detector::estimate::{Method, Tuning};
-use protocols::detector::monitor::{HeartbeatMonitor, HeartbeatTopology, Msg, TICKS};
+use protocols::detector::estimate::Tuning;
+use protocols::detector::monitor::{HeartbeatMonitor, HeartbeatTopology, TICKS};
 use protocols::detector::swim::Swim;
-use protocols::store::client::{Note, WireMessage};
-use protocols::store::lock::{self, Lock};
+use protocols::store::lock::Lock;
 use sim::{Input, Intervention, Observer, Setup, SimEvent};
 use store_kit::cluster::param_groups::{Pace, Shape};
 use store_kit::cluster::{Cluster, NetworkModel};
 
-/// An auxiliary run. Its key is the kind of evidence and the lifetime.
-type Run<M> = AuxiliaryRun<(EvidenceKind, Time), M, Meter>;
+/// An auxiliary run.
+type Run<M> = AuxiliaryRun<(), M, Meter>;
 
 /// The number of lifetimes over which messages are counted.
 const COUNTED_LIFETIMES: u64 = 2;
 /// The largest number of renewal intervals before the count starts.
 const WARM_UP_MAX: u64 = 100;
-
-/// The index in a [`Meter`]'s arrays for every kind of evidence except SWIM.
-const MAIN_SLOT: usize = 0;
-/// The index for SWIM, which needs its own because it shares a run with heartbeats.
-const SWIM_SLOT: usize = 1;
 
 /// The times of a measurement.
 #[derive(Clone, Copy, Default)]
@@ -71,24 +65,19 @@ impl Schedule {
     }
 
     /// Builds the run that crashes the subject and measures by this schedule.
-    fn build_run<M: Machine>(self, key: (EvidenceKind, Time), mut setup: Setup<M>) -> Run<M> {
+    fn build_run<M: Machine>(self, kind: EvidenceKind, mut setup: Setup<M>) -> Run<M> {
         setup.inputs = vec![Input { at: self.crash, intervention: Intervention::Crash(SUBJECT) }];
-        AuxiliaryRun {
-            key,
-            setup,
-            end: self.end,
-            record: Meter { schedule: self, ..Meter::default() },
-        }
+        AuxiliaryRun { key: (), setup, end: self.end, record: Meter::new(kind, self) }
     }
 }
 
 /// An observer that counts messages before the crash, and records when the crash was detected.
-/// Its arrays are indexed by [`MAIN_SLOT`] and [`SWIM_SLOT`].
-#[derive(Default)]
 struct Meter {
+    kind: EvidenceKind,
     schedule: Schedule,
-    sent: [u32; 2],
-    detected: [Option<Time>; 2],
+    sent: u32,
+    /// The time of the last detection, or the time at which the next holder relies on its lease.
+    detected: Option<Time>,
     /// The time of the subject's first heartbeat.
     first_heartbeat: Option<Time>,
     /// The record of the run, if the main picture plays it.
@@ -96,88 +85,45 @@ struct Meter {
 }
 
 impl Meter {
+    fn new(kind: EvidenceKind, schedule: Schedule) -> Self {
+        Self { kind, schedule, sent: 0, detected: None, first_heartbeat: None, log: None }
+    }
+
     /// Returns the messages per second, and the time from the crash to its detection.
-    fn result(&self, kind: EvidenceKind) -> (f64, Option<Time>) {
-        let slot = if kind == EvidenceKind::Swim { SWIM_SLOT } else { MAIN_SLOT };
+    fn result(&self) -> (f64, Option<Time>) {
         let Schedule { count_start, crash, .. } = self.schedule;
-        let rate = f64::from(self.sent[slot]) / (crash - count_start).as_s_f64();
-        (rate, self.detected[slot].map(|at| at - crash))
-    }
-
-    fn count(&mut self, slot: usize, at: Time) {
-        self.sent[slot] +=
-            u32::from((self.schedule.count_start..self.schedule.crash).contains(&at));
-    }
-
-    /// Records a detection, unless it precedes the crash. A later one overwrites it, so the result
-    /// is the time of the last detection.
-    fn detect(&mut self, slot: usize, at: Time) {
-        if at >= self.schedule.crash {
-            self.detected[slot] = Some(at);
-        }
+        let rate = f64::from(self.sent) / (crash - count_start).as_s_f64();
+        (rate, self.detected.map(|at| at - crash))
     }
 }
 
-impl Observer<Attestation> for Meter {
-    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Attestation>) {
+impl<M: Detector> Observer<M> for Meter {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, M>) {
+        let Schedule { count_start, crash, .. } = self.schedule;
+        let mut purpose = None;
+        if let SimEvent::Sent(message) = event {
+            purpose = M::purpose(self.kind, message.from, &message.msg);
+            if (message.from, purpose) == (SUBJECT, Some(Purpose::Heartbeat)) {
+                self.first_heartbeat.get_or_insert(at);
+            }
+        }
+        self.sent += match purpose.filter(|_| (count_start..crash).contains(&at)) {
+            // Each request for the lock has one reply, which is counted with it so that jitter
+            // cannot move it out of the count.
+            Some(Purpose::Renew | Purpose::Acquire) => 2,
+            None | Some(Purpose::Grant | Purpose::Deny) => 0,
+            Some(_) => 1,
+        };
         if let Some(log) = &mut self.log {
-            log.on_quorum_event(at, event);
+            log.messages.on_event(at, event, |_| Some((None, purpose?)));
         }
-        match event {
-            SimEvent::Sent(_) => self.count(MAIN_SLOT, at),
-            SimEvent::Noted(..) => self.detect(MAIN_SLOT, at),
-            _ => {}
-        }
-    }
-}
-
-impl Observer<HeartbeatMonitor> for Meter {
-    fn on_event(&mut self, at: Time, event: &SimEvent<'_, HeartbeatMonitor>) {
-        if let Some(log) = &mut self.log {
-            log.on_heartbeat_event(at, event);
-        }
-        match event {
-            SimEvent::Sent(message) => {
-                if message.from == SUBJECT && matches!(message.msg, Msg::Alive(_)) {
-                    self.first_heartbeat.get_or_insert(at);
-                }
-                let is_swim = matches!(message.msg, Msg::Swim(_));
-                self.count(if is_swim { SWIM_SLOT } else { MAIN_SLOT }, at);
+        M::changes(self.kind, at, event, &mut |at, node, change| {
+            let is_takeover = change == Change::Holds(true) && self.detected.is_none();
+            if at >= crash && (is_takeover || change == Change::Suspects(true)) {
+                self.detected = Some(at);
             }
-            SimEvent::Noted(_, note) if note.node == SUBJECT && note.suspects => {
-                match note.method {
-                    Method::Fixed => self.detect(MAIN_SLOT, at),
-                    Method::Swim => self.detect(SWIM_SLOT, at),
-                    _ => {}
-                }
-            }
-            _ => {}
-        }
-    }
-}
-
-/// Under a lock, the crash counts as detected when the next holder relies on its lease.
-impl Observer<Cluster<Lock>> for Meter {
-    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<Lock>>) {
-        if let Some(log) = &mut self.log {
-            log.on_lock_event(at, event);
-        }
-        match event {
-            // Each request has one reply, which is counted with it so that jitter cannot move it
-            // out of the count. The holder's reads of the storage after a late reply are no renewals.
-            SimEvent::Sent(message)
-                if matches!(message.msg, WireMessage::Peer(lock::PeerMessage::Acquire(_))) =>
-            {
-                self.count(MAIN_SLOT, at);
-                self.count(MAIN_SLOT, at);
-            }
-            SimEvent::Noted(_, Note::Server(lock::Note::StartedRelying(_)))
-                if self.detected[MAIN_SLOT].is_none() =>
-            {
-                self.detect(MAIN_SLOT, at);
-            }
-            _ => {}
-        }
+            self.log.iter_mut().for_each(|log| log.changes.push((at, node, change)));
+        });
     }
 }
 
@@ -221,7 +167,7 @@ pub fn reply_times(params: &Params, kind: EvidenceKind) -> Option<[Time; 2]> {
 /// Returns the message rate and the time to detect a crash, for a kind of evidence at the lifetime
 /// in `params`. The time is `None` if the crash was not detected.
 pub fn measure(params: &Params, kind: EvidenceKind) -> (f64, Option<Time>) {
-    simulate(params, kind, (Ratio::ZERO, 0), false).result(kind)
+    simulate(params, kind, (Ratio::ZERO, 0), false).result()
 }
 
 /// The log of a run, and its times.
@@ -239,9 +185,8 @@ pub struct Recording {
 pub fn record(params: &Params, loss: Ratio, attempt: u64) -> Recording {
     let meter = simulate(params, params.kind, (loss, attempt), true);
     let Schedule { interval, crash, end, .. } = meter.schedule;
-    let end = meter.result(params.kind).1.map_or(end, |downtime| crash + downtime);
-    let log = meter.log.unwrap_or_else(|| Log::new(params.kind));
-    Recording { log, interval, crash, end }
+    let end = meter.result().1.map_or(end, |downtime| crash + downtime);
+    Recording { log: meter.log.unwrap_or_default(), interval, crash, end }
 }
 
 fn simulate(
@@ -263,12 +208,10 @@ fn simulate(
     }
 }
 
-fn finish<M: Machine>(mut run: Run<M>, is_logged: bool) -> Meter
-where
-    Meter: Observer<M>,
-{
-    run.record.log = is_logged.then(|| Log::new(run.key.0));
-    Batch::new([run]).work(u32::MAX).map_or_default(|run| run.record)
+fn finish<M: Detector>(mut run: Run<M>, is_logged: bool) -> Meter {
+    let unmeasured = Meter::new(run.record.kind, Schedule::default());
+    run.record.log = is_logged.then(Log::default);
+    Batch::new([run]).work(u32::MAX).map_or(unmeasured, |run| run.record)
 }
 
 fn setup<M: Machine>(params: &Params, machine: M) -> Setup<M> {
@@ -279,7 +222,6 @@ fn setup<M: Machine>(params: &Params, machine: M) -> Setup<M> {
 /// Builds a run of heartbeats, on a ring or all to all, in which the processes also run SWIM.
 fn heartbeat_run(params: &Params, kind: EvidenceKind) -> Run<HeartbeatMonitor> {
     let period = interval(params);
-    let key = (kind, params.lifetime);
     let is_ring = kind == EvidenceKind::Ring;
     let monitor = HeartbeatMonitor {
         nodes: params.replicas as u8,
@@ -290,11 +232,11 @@ fn heartbeat_run(params: &Params, kind: EvidenceKind) -> Run<HeartbeatMonitor> {
     };
     // Each process starts at a random time in the first interval. A short run with the same seed
     // finds the subject's start.
-    let pilot_run =
-        AuxiliaryRun { key, setup: setup(params, monitor), end: period, record: Meter::default() };
+    let record = Meter::new(EvidenceKind::All, Schedule::default());
+    let pilot_run = AuxiliaryRun { key: (), setup: setup(params, monitor), end: period, record };
     let first_heartbeat = finish(pilot_run, false).first_heartbeat;
     Schedule::new(params, first_heartbeat.unwrap_or(period), period)
-        .build_run(key, setup(params, monitor))
+        .build_run(kind, setup(params, monitor))
 }
 
 /// Builds a run of quorum reads or certificates.
@@ -302,7 +244,7 @@ fn quorum_run(params: &Params, kind: EvidenceKind) -> Run<Attestation> {
     let (period, lifetime) = (interval(params), params.lifetime);
     let signed = kind == EvidenceKind::Certificate;
     let machine = Attestation { nodes: params.replicas as u8, interval: period, lifetime, signed };
-    Schedule::new(params, Time::ZERO, period).build_run((kind, lifetime), setup(params, machine))
+    Schedule::new(params, Time::ZERO, period).build_run(kind, setup(params, machine))
 }
 
 /// Builds the main run with idle clients, so that only the lock causes messages.
@@ -311,5 +253,5 @@ fn lease_run(params: &Params) -> Run<Cluster<Lock>> {
     params.clients.pace = Pace::Manual;
     let config = cluster_config(&params);
     let schedule = Schedule::new(&params, Time::ZERO, config.server.tick_interval());
-    schedule.build_run((EvidenceKind::Lease, params.lifetime), config.trial((), schedule.end).setup)
+    schedule.build_run(EvidenceKind::Lease, config.trial((), schedule.end).setup)
 }
