@@ -12,7 +12,7 @@ use figure::{Clock, Headline, Metric, Report, TextAlternative, Verdict, VerdictS
 use lab::narration::Transcript;
 use lab::{history, trace};
 use machine::Time;
-use params::Warning;
+use params::{Link, Warning};
 use serde::Serialize;
 use std::io::{self, Write};
 
@@ -85,7 +85,9 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let report = figure.report();
     let is_incomplete = figure.is_incomplete_at(figure.now());
     let status = exit_status(&report, args.verdict.as_deref(), is_incomplete)?;
-    let transcript = args.narration.then(|| Transcript::of(&figure));
+    let view = figure.entry().view_index(Link::parse(&args.link).0.view.as_deref());
+    let transcript =
+        args.narration.then(|| Transcript::of(&figure, view.unwrap_or(figure::MAIN_VIEW)));
     if let Some(format) = args.trace {
         write_lines(out, |line| trace::write(&figure, format, line))?;
     } else if let Some(format) = args.history {

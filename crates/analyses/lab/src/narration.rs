@@ -33,16 +33,23 @@ pub struct Statement {
 }
 
 impl Transcript {
-    /// Collects the narration of a computed run.
+    /// Collects the narration of one view of a computed run.
     #[must_use]
-    pub fn of(figure: &Figure) -> Self {
-        let now = figure.now();
-        // A main picture may show auxiliary runs, whereas this view always shows the traced run.
-        let view = figure.entry().views.iter().position(|view| view.id == "lanes").unwrap_or(0);
-        let (narration, reason) = (figure.narration_of(view), figure.reason());
-        let mut cues = [narration.preparation, narration.cues].concat();
+    pub fn of(figure: &Figure, view: usize) -> Self {
+        let (now, reason) = (figure.now(), figure.reason());
+        let cues_of = |view| {
+            let narration = figure.narration_of(view);
+            [narration.preparation, narration.cues].concat()
+        };
+        // A main picture may show auxiliary runs, whereas the view "lanes" shows the traced run.
+        let lanes = figure.entry().views.iter().position(|view| view.id == "lanes");
+        let (mut cues, traced) = (cues_of(view), lanes.map(cues_of));
         cues.retain(|cue| cue.at <= now);
-        cues.iter_mut().for_each(|cue| cue.basis.events.push(cue.at));
+        for cue in &mut cues {
+            if traced.as_ref().is_none_or(|traced| traced.contains(cue)) {
+                cue.basis.events.push(cue.at);
+            }
+        }
 
         let bases = cues.iter().map(|cue| &cue.basis).chain(reason.iter().map(|it| &it.basis));
         let times: BTreeSet<Time> = bases.flat_map(|basis| basis.events.clone()).collect();

@@ -220,8 +220,15 @@ fn the_narration_has_its_causes_and_the_events_of_the_trace() {
 }
 
 #[test]
-fn the_narration_describes_the_traced_run_where_the_main_picture_shows_another() {
-    let run = bivalent("run evidence-cost?ev=xB@1 --narration --json").json();
+fn the_narration_describes_the_run_of_the_links_view() {
+    let link = "evidence-cost?v=1&life=10s&harm=200&least=16s&ev=xA@6&panes=stage,chart&kind=swim";
+    let text = bivalent(&format!("run {link} --narration")).out;
+    assert!(text.contains("Each node pings one other node") && !text.contains("lock"), "{text}");
+    let run = bivalent(&format!("run {link} --narration --json")).json();
+    let cues = run["narration"].as_array().expect("cues");
+    assert!(cues.iter().all(|cue| cue["events"].as_array().is_some_and(Vec::is_empty)), "{run}");
+
+    let run = bivalent("run evidence-cost?ev=xB@1&view=lanes --narration --json").json();
     let cues = run["narration"].as_array().expect("cues");
     let crash = cues.iter().find(|cue| cue["kind"] == "crash").expect("a crash");
     assert!(crash["text"].as_str().expect("a text").starts_with("B crashes"), "{crash}");
