@@ -16,10 +16,10 @@ use figure::{Cue, CueKind, FactKind};
 use i18n::tr;
 use machine::{NodeSet, Ratio, Time};
 use protocols::store::client::{Op, Outcome};
-use protocols::store::reason::{self, Obstacle};
+use protocols::store::reason::Obstacle;
 use scene::number::duration;
 use store_kit::cluster::param_groups::Pace;
-use store_kit::cluster::{ClientOperation, ClusterReport, Narrator, Run};
+use store_kit::cluster::{Circumstance, ClientOperation, ClusterReport, Narrator, Run};
 use store_kit::request_cues;
 
 /// Returns the sentences that narrate a run.
@@ -185,18 +185,12 @@ fn check_cue(
     let outages = report.record.outages(report.now);
     let is_stopped = outages.iter().any(|outage| outage.covers(home, arrival));
     let retry = write.invoked + params.clients.timeout;
-    // A replica notes the obstacle at which it, or the storage, refuses a request.
-    let obstacles = report.record.reasons_during(write.invoked, retry);
-    let (mut is_refused, mut has_reached_storage) = (false, false);
-    for (_, _, reason) in obstacles {
-        if let reason::Reason::Failed(id, obstacle) = *reason
-            && id == write.id
-        {
-            let is_fenced = matches!(obstacle, Obstacle::Fenced(_));
-            has_reached_storage |= is_fenced;
-            is_refused |= !is_fenced;
-        }
-    }
+    let failure = report.request(write).failures().find(|(attempt, _)| attempt.number == 1);
+    let (is_refused, mut has_reached_storage) = match failure.map(|(_, it)| it.circumstance) {
+        Some(Circumstance::Obstacle(Obstacle::NoLease | Obstacle::Behind, _)) => (true, false),
+        Some(Circumstance::Obstacle(Obstacle::Fenced(_), _)) => (false, true),
+        _ => (false, false),
+    };
     // With message loss, only the storage or a script's log shows that the first attempt arrived.
     has_reached_storage |= stored
         .any(|it| it.act.operation == Some((write.id.client, write.id.number)) && it.at < retry);
