@@ -13,7 +13,7 @@ use i18n::{tr, translate};
 use machine::NodeId;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Color, Point, Rect, Scene, Style, TextStyle, number};
+use scene::{Color, Point, Rect, Scene, Style, TextStyle};
 use store_kit::geography::{ROUTE, Sites};
 
 /// The title of a route, a summary of its strategies for narrow pictures, and those strategies.
@@ -187,12 +187,13 @@ fn list(bars: &[Bar], width: f32, selection: Option<&Params>) -> Vec<Word> {
         _ => 2,
     };
     let (mut words, mut x, mut y) = (Vec::new(), 0.0, 0.0);
-    let usual = bars[0].latency.as_ms_f64();
+    let ms = |bar: &Bar| bar.latency().unwrap_or_default().as_ms_f64();
+    let usual = ms(&bars[0]);
     for group in bars.chunk_by(|a, b| group_of(a) == group_of(b)) {
         for (index, bar) in group.iter().enumerate() {
             let mut name = names::in_list(bar.strategy).to_owned();
-            if (bar.latency.as_ms_f64() - usual).abs() > (usual * DEVIATION_MAX).max(0.5) {
-                name = tr!("{name} ({time})", time = number::duration(bar.latency.as_us()));
+            if (ms(bar) - usual).abs() > (usual * DEVIATION_MAX).max(0.5) {
+                name = tr!("{name} ({time})", time = bar.measurement());
             }
             if selection.is_some_and(|it| bar.strategy == Read(it.values.level)) {
                 name = tr!("{name} (selected)");

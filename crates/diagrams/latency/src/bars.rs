@@ -4,13 +4,14 @@
 //! reading or writing, and its *track* is the room for its bar.
 
 use super::costs::{Costs, Strategy};
+use super::measure::Median;
 use super::names;
 use super::params::{ConsistencyLevel, Params};
 use super::target::LatencyTarget;
 use diagram_kit::parts::pill::pill;
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use diagram_kit::parts::text::attributes;
-use figure::LegendSymbol;
+use figure::{LegendSymbol, Measurement};
 use i18n::tr;
 use machine::Time;
 use scene::label::{is_free, try_fit};
@@ -69,10 +70,6 @@ pub enum Source {
     Shown,
     /// A control run, which has the requests and the faults of the run on screen.
     Control,
-    /// Most reads failed, so the level has no latency.
-    Failed,
-    /// The level has no result under the faults of the run on screen.
-    Pending,
     /// A script's first read has not returned yet. Its bar grows, and its latency is not shown.
     Underway,
 }
@@ -82,8 +79,9 @@ pub enum Source {
 pub struct Bar {
     /// The strategy.
     pub strategy: Strategy,
-    /// The median latency of the reader's client.
-    pub latency: Time,
+    /// The median latency of the reader's client, unless the level has no result under the
+    /// faults of the run on screen.
+    pub median: Option<Median>,
     /// The origin of the latency.
     pub source: Source,
     /// The time that a read has taken so far. The bar is filled only up to that time.
@@ -95,7 +93,8 @@ impl Bar {
     pub fn of(strategy: Strategy, params: &Params, costs: &Costs) -> Self {
         match costs.of(strategy).and_then(|cost| cost.own) {
             Some((latency, _)) => {
-                Self { strategy, latency, source: Source::Auxiliary, elapsed: None }
+                let median = Some(Median::Answered(latency, 0));
+                Self { strategy, median, source: Source::Auxiliary, elapsed: None }
             }
             None => Self::predicted(strategy, params),
         }
@@ -105,7 +104,23 @@ impl Bar {
     pub fn predicted(strategy: Strategy, params: &Params) -> Self {
         let sites = params.texts.sites();
         let latency = strategy.predicted_latency(&params.values, sites, sites.own_client_index);
-        Self { strategy, latency, source: Source::Formula, elapsed: Some(Time::ZERO) }
+        let median = Some(Median::Answered(latency, 0));
+        Self { strategy, median, source: Source::Formula, elapsed: Some(Time::ZERO) }
+    }
+
+    /// Returns the time at which the whole bar ends, if it has a length.
+    pub fn latency(&self) -> Option<Time> {
+        self.median?.latency()
+    }
+
+    /// Returns the bar's value.
+    pub fn measurement(&self) -> Measurement {
+        let measured = self.median.map_or(Measurement::Unfinished, Median::measurement);
+        match self.source {
+            Source::Formula => measured.predicted(),
+            Source::Auxiliary | Source::Shown | Source::Control => measured,
+            Source::Underway => Measurement::Unfinished,
+        }
     }
 
     /// Returns true if the bar shows a prediction because its auxiliary run has not finished.
@@ -116,34 +131,30 @@ impl Bar {
     /// Returns the hit region that selects the strategy.
     pub fn hit(&self, params: &Params, rect: Rect) -> Hit {
         let (name, target) = (self.strategy.label(), LatencyTarget::Strategy(self.strategy.id()));
-        let (symbol, source) = match self.source {
-            Source::Formula => ("predicted", tr!("predicted from the round-trip times")),
-            Source::Auxiliary => ("measured", tr!("measured in a run without faults")),
-            Source::Shown => ("measured", tr!("measured in this run")),
-            Source::Control => ("measured", tr!("measured with the same requests and faults")),
-            Source::Pending | Source::Underway => {
-                return Hit::new(
-                    target,
-                    tr!("{label}: {value}", label = name, value = tr!("No result yet")),
-                    rect,
-                );
+        let (symbol, source) = match (self.measurement(), self.source) {
+            (Measurement::Unfinished, _) | (_, Source::Underway) => {
+                let label = tr!("{label}: {value}", label = name, value = tr!("No result yet"));
+                return Hit::new(target, label, rect);
             }
-            Source::Failed => {
+            (Measurement::Failed, _) => {
                 return Hit::new(target, tr!("{name}: most reads failed in this run"), rect);
             }
+            (_, Source::Formula) => ("predicted", tr!("predicted from the round-trip times")),
+            (_, Source::Auxiliary) => ("measured", tr!("measured in a run without faults")),
+            (_, Source::Shown) => ("measured", tr!("measured in this run")),
+            (_, Source::Control) => ("measured", tr!("measured with the same requests and faults")),
         };
         let verdict = match params.values.latency_target() {
             None => "",
-            Some(target) if self.latency <= target => tr!("meets the target"),
+            Some(target) if self.latency() <= Some(target) => tr!("meets the target"),
             Some(_) => tr!("misses the target"),
         };
-        let [duration, age] =
-            [self.latency, params.values.age].map(|it| number::duration(it.as_us()));
+        let age = number::duration(params.values.age.as_us());
         let note = match self.strategy {
             Strategy::Read(ConsistencyLevel::Bounded) => tr!("At most {age} stale"),
             strategy => names::explanations(strategy)[0].to_owned(),
         };
-        let measurement = attributes(&[&duration, source, verdict]);
+        let measurement = attributes(&[&self.measurement().to_string(), source, verdict]);
         Hit::new(target, tr!("{name}: {measurement}. {note}"), rect).symbol(symbol)
     }
 }
@@ -156,8 +167,6 @@ pub struct Scale {
     /// The time at the right edge of that area.
     end: Time,
     target: Option<Time>,
-    /// The time after which a client sends its request again.
-    timeout: Time,
 }
 
 impl Scale {
@@ -172,13 +181,8 @@ impl Scale {
     ) -> Self {
         let target = params.values.latency_target();
         let least = target.unwrap_or(Time::us(1));
-        let longest = bars.iter().fold(least, |end, bar| end.max(bar.latency));
-        Self {
-            area,
-            end: Time::us(scene.ghosts.scale(id, longest.as_us())),
-            target,
-            timeout: params.values.clients.timeout,
-        }
+        let longest = bars.iter().filter_map(Bar::latency).fold(least, Time::max);
+        Self { area, end: Time::us(scene.ghosts.scale(id, longest.as_us())), target }
     }
 
     /// Returns the position of a time.
@@ -201,35 +205,32 @@ impl Scale {
     /// else by the line at the time `light`.
     pub fn draw(&self, bar: &Bar, cell: Rect, light: Option<Time>, scene: &mut Scene) {
         let (start, text) = (Point::new(self.area.x, cell.center().y), TextStyle::new(13.0).bold());
-        if let Source::Failed | Source::Pending = bar.source {
-            let (label, color) = match bar.source {
-                Source::Failed => (tr!("failed"), Color::Red),
-                _ => (tr!("No result yet"), Color::Muted),
+        let Some(latency) = bar.latency() else {
+            let (label, color) = match bar.median {
+                Some(failed) => (failed.measurement().to_string(), Color::Red),
+                None => (tr!("No result yet").to_owned(), Color::Muted),
             };
-            scene.fit_text(Rect { y: cell.y, h: cell.h, ..self.area }, &[label], text.color(color));
+            scene.fit_text(
+                Rect { y: cell.y, h: cell.h, ..self.area },
+                &[&label],
+                text.color(color),
+            );
             return;
-        }
+        };
         let is_underway = bar.source == Source::Underway;
-        let is_fast_enough =
-            !is_underway && self.target.is_some_and(|target| bar.latency <= target);
+        let is_fast_enough = !is_underway && self.target.is_some_and(|target| latency <= target);
         let color = if is_fast_enough { Color::Green } else { Color::Gray };
-        let rect @ Rect { w: width, .. } = self.bar_rect(bar.latency, cell);
+        let rect @ Rect { w: width, .. } = self.bar_rect(latency, cell);
         let filled = bar.elapsed.map_or(width, |elapsed| (self.x(elapsed) - start.x).min(width));
         if filled < width && !is_underway {
             scene.rect(rect, 0.0, Style::stroke(color, 1.0));
         }
         let alpha = if width > GAP { BAR_ALPHA } else { u8::MAX };
         scene.rect(Rect { w: filled, ..rect }, 0.0, Style::fill(color).alpha(alpha));
-        let duration = number::duration(bar.latency.as_us());
-        let retries = bar.latency.as_us().saturating_sub(1) / self.timeout.as_us();
-        let value = match bar.source {
-            Source::Underway if filled > 0.0 => tr!("waiting").to_owned(),
-            Source::Underway => tr!("not started").to_owned(),
-            Source::Formula => format!("~{duration}"),
-            Source::Shown | Source::Control if retries > 0 => {
-                tr!("{duration}, {count} retry" | "{duration}, {count} retries" % retries)
-            }
-            _ => duration,
+        let value = match is_underway {
+            true if filled > 0.0 => tr!("waiting").to_owned(),
+            true => tr!("not started").to_owned(),
+            false => bar.measurement().to_string(),
         };
         // A value is inside its bar if there is room, and after a line that would cross it.
         let reach = text_width(&value, text.font) + GAP;
@@ -248,12 +249,11 @@ impl Scale {
 
     /// Draws the latency that a bar had before the reader's last change, if it was different.
     pub fn draw_ghost(&self, bar: &Bar, cell: Rect, scene: &mut Scene) {
-        let has_latency = !matches!(bar.source, Source::Failed | Source::Pending);
-        let present = has_latency.then_some(bar.latency.as_us());
-        let earlier = scene.ghosts.value(bar.strategy.id(), present);
-        let Some(earlier) = earlier.filter(|_| bar.source != Source::Pending) else { return };
+        let has_latency = bar.latency().is_some();
+        let earlier = scene.ghosts.value(bar.strategy.id(), bar.latency().map(Time::as_us));
+        let Some(earlier) = earlier.filter(|_| bar.median.is_some()) else { return };
         let (ghost, time) = (self.bar_rect(Time::us(earlier), cell), number::duration(earlier));
-        let bar = self.bar_rect(bar.latency, cell);
+        let bar = self.bar_rect(bar.latency().unwrap_or_default(), cell);
         if has_latency && (ghost.w - bar.w).abs() < GHOST_DIFFERENCE_MIN * bar.w.max(50.0) {
             return;
         }

@@ -7,7 +7,7 @@
 use super::bars::{Bar, FOOTER_HEIGHT, Scale, Source};
 use super::costs::{Costs, Strategy};
 use super::diagram::is_scripted;
-use super::journey::{Journey, Trace};
+use super::journey::{Journey, Journeys};
 use super::measure::Median;
 use super::names;
 use super::params::{ConsistencyLevel, Params};
@@ -80,7 +80,7 @@ pub struct Curve<'a> {
     /// The time of the playhead.
     pub now: Time,
     /// The control run of each other row, if the main run has faults.
-    pub rows: &'a [(ConsistencyLevel, Trace)],
+    pub rows: &'a [(ConsistencyLevel, Journeys)],
     /// True if the run has faults.
     pub has_faults: bool,
 }
@@ -178,25 +178,22 @@ impl Curve<'_> {
     /// Returns a level's bar. The run on screen measures the selected level.
     pub fn bar(&self, level: ConsistencyLevel) -> Bar {
         let (strategy, settings) = (Strategy::Read(level), &self.params.values);
-        let measured = |latency, source| Bar { strategy, latency, source, elapsed: None };
+        let measured = |median, source| Bar { strategy, median, source, elapsed: None };
         let (reads, median, source) = match self.rows.iter().find(|(own, _)| *own == level) {
-            Some((_, trace)) => {
-                (&trace.reads[..], Median::of_trace(trace, self.now), Source::Control)
-            }
+            Some((_, run)) => (&run.reads[..], Median::of_reads(run, self.now), Source::Control),
             None if level == settings.level => (self.reads, self.median, Source::Shown),
             None => (&[][..], None, Source::Shown),
         };
         let first = reads.first().filter(|read| is_scripted(self.params) && read.value.is_some());
         if let Some(read) = first.filter(|read| self.now < read.ended) {
             let elapsed = Some(self.now.saturating_sub(read.invoked));
-            return Bar { elapsed, ..measured(read.latency(), Source::Underway) };
+            let median = Some(Median::Answered(read.latency(), read.retries));
+            return Bar { elapsed, ..measured(median, Source::Underway) };
         }
-        let bar = match median {
-            Some(Median::Answered(median)) => measured(median, source),
-            Some(Median::Failed) => measured(Time::ZERO, Source::Failed),
-            // Auxiliary runs and predictions have no faults.
-            None if self.has_faults => measured(Time::ZERO, Source::Pending),
-            None => Bar::of(strategy, self.params, self.costs),
+        // Auxiliary runs and predictions have no faults.
+        let bar = match median.is_some() || self.has_faults {
+            true => measured(median, source),
+            false => Bar::of(strategy, self.params, self.costs),
         };
         let mut racers = self.race.into_iter().flat_map(|race| &race.reads);
         let racing = racers.find(|racer| racer.level == level && self.now < racer.read.ended);

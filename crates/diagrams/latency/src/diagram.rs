@@ -267,27 +267,36 @@ impl ClusterDiagram for Latency {
                 let monitor = &*context.monitor;
                 let report = monitor.report(run, monitor.snapshot().at);
                 let (traced, now) = (self.races.get(params, run), report.now);
-                let race = traced.races.iter().rfind(|race| race.start() <= now);
                 let median = Median::of(params.texts.sites(), &report);
+                let typical = median.and_then(|it| traced.median_race(params, it, now));
+                let race = typical.as_ref().or(traced.races.iter().rfind(|it| it.start() <= now));
                 let curve = Curve {
                     params,
                     costs,
                     median,
                     race,
                     now,
-                    reads: &traced.reads,
-                    rows: &traced.rows,
+                    reads: &traced.main.reads,
+                    rows: traced.rows(),
                     has_faults: traced.has_faults,
                 };
                 let newest = newest_value(report.operations(), now);
                 let race_end = race.map_or(now, |it| it.by_arrival()[1].read.ended.min(now));
                 let is_outdated =
                     !is_scripted(params) && newest != newest_value(report.operations(), race_end);
-                let track =
-                    Track { params, run, monitor, map: &self.map, race, newest, is_outdated };
+                let track = Track {
+                    params,
+                    run,
+                    monitor,
+                    map: &self.map,
+                    race,
+                    newest,
+                    is_outdated,
+                    is_median: typical.is_some(),
+                };
                 let mut scale = None;
                 scene.draw_panes(&mut |pane, scene| match pane.id {
-                    figure::panes::SUMMARY => super::summary::draw(&curve, scene),
+                    figure::panes::SUMMARY => super::summary::draw(&curve, &report, scene),
                     super::curve::LEVELS => scale = Some(curve.draw(pane.area, scene)),
                     _ => track.draw(pane.area, scene),
                 });

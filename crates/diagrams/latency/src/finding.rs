@@ -9,7 +9,9 @@ use super::params::ConsistencyLevel;
 use super::race::Races;
 use super::target::LatencyTarget;
 use super::{guarantee, reason};
-use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
+use figure::{
+    Cure, Explanation, Headline, Measurement, Outcome, OutcomeKind, Reason, Tone, sentences,
+};
 use i18n::tr;
 use machine::Time;
 use protocols::store::client::{self, Op};
@@ -86,8 +88,8 @@ impl<'a> Reads<'a> {
             !is_single && counts.finished < MEDIAN_READS_MIN && params.values.has_random_faults();
         let finding = Median::of(params.texts.sites(), report).and_then(|median| match median {
             Median::Failed => failed.first().copied().map(Finding::Failed),
-            Median::Answered(_) if is_chance => Some(Finding::TooFew),
-            Median::Answered(latency) => {
+            Median::Answered(..) if is_chance => Some(Finding::TooFew),
+            Median::Answered(latency, _) => {
                 let read =
                     answered.into_iter().find(|it| it.ended == Some(it.invoked + latency))?;
                 Some(Finding::Answered(read, latency))
@@ -116,10 +118,16 @@ impl<'a> Reads<'a> {
         Some(if fits_caption(&full) { full } else { sentences(&text, &rival) })
     }
 
-    /// Returns the title and the sentence for reads that take `latency`.
-    fn answered(&self, latency: Time) -> (String, String) {
+    /// Returns the latency of an answered read, with its retries.
+    fn time(&self, read: &ClientOperation, latency: Time) -> Measurement {
+        let retries = self.at.report.request(read).attempts().count().saturating_sub(1);
+        Median::Answered(latency, retries).measurement()
+    }
+
+    /// Returns the title and the sentence for the only or the median read, which took `latency`.
+    fn answered(&self, read: &ClientOperation, latency: Time) -> (String, String) {
         let (params, Counts { finished: count, stale, failed }) = (self.at.params, self.counts);
-        let (region, time) = (params.texts.sites().own_region_name(), duration(latency.as_us()));
+        let (region, time) = (params.texts.sites().own_region_name(), self.time(read, latency));
         if self.is_single {
             let sentence = match stale {
                 0 => tr!("The read from {region} took {time}, and missed no finished write."),
@@ -163,7 +171,7 @@ impl<'a> Reads<'a> {
         );
         let asks_leader = matches!(params.values.level, Primary | Lease | ReadIndex | Log);
         (asks_leader && has_crashed && params.values.faults.crashes > 0)
-            .then_some(Explanation { cause, cure: None })
+            .then(|| Explanation { cause, cure: Some(stop_crashes()) })
     }
 
     /// Returns a sentence about an answered read: its retry, a crash on its route, or its trips.
@@ -196,6 +204,10 @@ impl<'a> Reads<'a> {
     }
 }
 
+fn stop_crashes() -> Cure {
+    Cure { label: tr!("Stop the crashes"), settings: vec![("crash", "0".to_owned())] }
+}
+
 impl Outcome for Reads<'_> {
     fn kind(&self) -> OutcomeKind {
         let kind = OutcomeKind::of(&self.finding);
@@ -217,8 +229,8 @@ impl Outcome for Reads<'_> {
                 .explained_by(promise.map_or("linearizable", |it| it.id))
         };
         let (title, sentence) = match self.finding {
-            Finding::Answered(_, latency) => {
-                let (title, sentence) = self.answered(latency);
+            Finding::Answered(read, latency) => {
+                let (title, sentence) = self.answered(read, latency);
                 return checked(&title, sentence);
             }
             Finding::Failed(read) if self.is_single => {
@@ -273,9 +285,13 @@ impl Outcome for Reads<'_> {
         let params = self.at.params;
         let last_end = || {
             let traced = self.races.get(params, self.at.run);
-            let mut end =
-                traced.reads.last()?.ended.max(traced.races.last()?.by_arrival()[1].read.ended);
-            for (_, row) in &traced.rows {
+            let mut end = traced
+                .main
+                .reads
+                .last()?
+                .ended
+                .max(traced.races.last()?.by_arrival()[1].read.ended);
+            for (_, row) in traced.rows() {
                 end = end.max(row.reads.last()?.ended);
             }
             Some(end)
@@ -288,7 +304,7 @@ impl Outcome for Reads<'_> {
         match self.finding {
             Finding::Answered(read, latency) => {
                 let traced = self.races.get(params, self.at.run);
-                let journey = traced.reads.iter().find(|it| it.id == read.id);
+                let journey = traced.main.reads.iter().find(|it| it.id == read.id);
                 Some(
                     reason::reason(params, report, latency, journey)
                         .because(report.pause_cause(read)),
@@ -310,7 +326,10 @@ impl Outcome for Reads<'_> {
             Finding::Failed(read) => {
                 let mut explanation = explain_failure(*params, run, report, read)?;
                 // A quicker restart does not shorten the elections for which reads wait.
-                explanation.cure.take_if(|_| params.values.faults.crashes > 0);
+                let restarts_sooner = |it: &&mut Cure| it.settings.iter().any(|it| it.0 == "down");
+                if let Some(cure) = explanation.cure.as_mut().filter(restarts_sooner) {
+                    *cure = stop_crashes();
+                }
                 Some(explanation)
             }
             Finding::NoRead | Finding::TooFew | Finding::Written(_) | Finding::WriteFailed => None,
@@ -323,7 +342,7 @@ impl Outcome for Reads<'_> {
             Finding::Answered(read, latency) => {
                 self.race_caption(read).or_else(cause).or_else(|| {
                     let region = self.at.params.texts.sites().own_region_name();
-                    let time = duration(latency.as_us());
+                    let time = self.time(read, latency);
                     Some(tr!("At this level, the median read from {region} takes {time}."))
                 })
             }

@@ -13,7 +13,7 @@
 //! - `costs` measures every way of reading and writing, and checks its guarantee.
 //! - `transactions` sets up the run for transactions over two shards, and `request_order` sorts
 //!   its requests.
-//! - `journey` traces the messages of a read, `race` pairs reads at two levels, and `narration`
+//! - `journey` finds the messages of a read, `race` pairs reads at two levels, and `narration`
 //!   describes them. `reason` answers "Why?" from the journey of the median read.
 //! - `track` and `curve` draw the main picture, and `all_levels` its tab. Both use the rows of
 //!   `bars`, whose texts are in `names`. `text_alternative` presents the levels as a table.

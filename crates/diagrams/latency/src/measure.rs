@@ -3,10 +3,11 @@
 //! A failed read counts as slower than every answered read. Otherwise, a store would look faster
 //! by failing its slow reads.
 
-use super::journey::Trace;
+use super::journey::Journeys;
 use super::params::Params;
 use consistency::analysis::statistics::percentile;
 use consistency::{OpStatus, RegisterOp};
+use figure::Measurement;
 use figure::curves::{Measure, Plot, Sample, Series, Unit, percent};
 use i18n::tr;
 use machine::{Ratio, Time};
@@ -19,8 +20,8 @@ use store_kit::geography::Sites;
 /// The median of the reader's finished reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Median {
-    /// The median read was answered after this time.
-    Answered(Time),
+    /// The median read was answered after this time, and this number of retries.
+    Answered(Time, usize),
     /// More than half of the reads failed.
     Failed,
 }
@@ -35,29 +36,39 @@ impl Median {
         let reads = own.filter(|operation| matches!(operation.op, Op::Read(_)));
         Self::among(&mut reads.filter_map(|read| {
             let ended = read.ended.filter(|ended| *ended <= report.now)?;
-            let latency_if_answered = read.answered_by(ended).then(|| ended - read.invoked);
-            Some(latency_if_answered)
+            let retries = report.request(read).attempts().count().saturating_sub(1);
+            Some(read.answered_by(ended).then(|| (ended - read.invoked, retries)))
         }))
     }
 
-    /// Returns the median of the reads that have ended by `now`, unless the trace ends earlier.
-    pub fn of_trace(trace: &Trace, now: Time) -> Option<Self> {
-        let ended = trace.reads.iter().filter(|read| read.ended <= now && now <= trace.end);
-        Self::among(&mut ended.map(|read| read.value.map(|_| read.latency())))
+    /// Returns the median of the reads that have ended by `now`, unless their record ends earlier.
+    pub fn of_reads(run: &Journeys, now: Time) -> Option<Self> {
+        let ended = run.reads.iter().filter(|read| read.ended <= now && now <= run.end);
+        Self::among(&mut ended.map(|read| read.value.map(|_| (read.latency(), read.retries))))
     }
 
-    /// Returns the median of `latencies`, in which `None` stands for a failed read.
-    fn among(latencies: &mut dyn Iterator<Item = Option<Time>>) -> Option<Self> {
-        let mut times: Vec<Time> = latencies.map(|latency| latency.unwrap_or(Time::MAX)).collect();
-        machine::sort(&mut times);
-        let median = percentile(&times, Ratio::percent(50))?;
-        Some(if median == Time::MAX { Self::Failed } else { Self::Answered(median) })
+    /// Returns the median of latencies with their retries. `None` stands for a failed read.
+    fn among(reads: &mut dyn Iterator<Item = Option<(Time, usize)>>) -> Option<Self> {
+        let answered = |(latency, retries)| Self::Answered(latency, retries);
+        let mut reads: Vec<Self> = reads.map(|read| read.map_or(Self::Failed, answered)).collect();
+        machine::sort(&mut reads);
+        percentile(&reads, Ratio::percent(50))
+    }
+
+    /// Returns the median as pictures and results show it.
+    pub fn measurement(self) -> Measurement {
+        match self {
+            Self::Answered(latency, retries) => {
+                Measurement::duration(latency).with_retries(retries)
+            }
+            Self::Failed => Measurement::Failed,
+        }
     }
 
     /// Returns the latency, unless most reads failed.
     pub fn latency(self) -> Option<Time> {
         match self {
-            Self::Answered(latency) => Some(latency),
+            Self::Answered(latency, _) => Some(latency),
             Self::Failed => None,
         }
     }
@@ -107,7 +118,8 @@ pub fn sample(params: &Params, recorder: &HistoryRecorder) -> Sample {
     let latencies = reads
         .filter(|op| op.end != OpStatus::Pending)
         .map(|op| op.ended.filter(|_| op.end == OpStatus::Ok).map(|ended| ended - op.invoked));
-    let median = Median::among(&mut latencies.clone());
+    // A sampled request has one attempt.
+    let median = Median::among(&mut latencies.clone().map(|it| it.zip(Some(0))));
     let latency = median.map(|median| median.latency().unwrap_or(params.values.clients.timeout));
     let in_time = params.values.latency_target().and_then(|target| {
         let count = latencies.clone().flatten().filter(|latency| *latency <= target).count();

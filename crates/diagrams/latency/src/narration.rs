@@ -4,7 +4,7 @@
 //! *cue* is one sentence with the time that it describes. A *hop* is a message that a read needs.
 
 use super::diagram::{Store, is_scripted};
-use super::journey::Hop;
+use super::journey::{Arrival, LastWrite};
 use super::params::{AckPolicy, ConsistencyLevel, Params};
 use super::race::{Race, RacingRead};
 use super::reason::fact;
@@ -18,8 +18,8 @@ use scene::number::duration;
 use sim::{Input, Intervention, LossReason};
 use store_kit::cluster::text::assignment;
 use store_kit::cluster::{
-    ClientOperation, ClusterReport, Episode, LoggedMessage, MessageKind, NEVER_WRITTEN, Narrator,
-    Run, ids,
+    ClientOperation, ClusterReport, Episode, LoggedMessage, NEVER_WRITTEN, Narrator, Purpose, Run,
+    ids,
 };
 use store_kit::geography::Sites;
 
@@ -188,25 +188,28 @@ fn narrate_race(race: &Race, params: &Params, report: &ClusterReport<'_>) -> Vec
     let mut cues = vec![start, result_cue(faster, params, report).until(last_end)];
     let mut waits = Vec::new();
     for (index, hop) in slower.read.hops.iter().enumerate() {
-        if hop.ended > first_end
+        if hop.due > first_end
             && sites.is_between_regions((hop.from, hop.to))
             && let Some((kind, text)) = describe_hop(slower, index, sites, hop.sent <= first_end)
         {
             let failed =
                 slower.failed_check(hop, report.record).filter(|_| kind == FactKind::LeaderCheck);
-            let text = failed.map_or(text, |[check, _]| {
-                tr!(
-                    "The leader checks that it still leads. Its check with {other} is lost, and it \
-                     waits for {to}.",
-                    other = sites.region_name_of(check.to),
-                    to = sites.region_name_of(hop.to)
-                )
+            let text = failed.map_or(text, |[check, lost]| {
+                let [other, to] = [check.to, hop.to].map(|it| sites.region_name_of(it));
+                match (lost.id, lost.loss) == (check.id, Some(LossReason::Down)) {
+                    true => tr!("The leader checks that it still leads. Its check finds {other} \
+                                 down, and it waits for {to}."),
+                    false => {
+                        tr!("The leader checks that it still leads. Its check with {other} is \
+                                  lost, and it waits for {to}.")
+                    }
+                }
             });
             let mut lost: Vec<_> =
                 failed.into_iter().flatten().filter_map(LoggedMessage::key_message).collect();
             lost.dedup();
             let fact = fact(kind, report, (slower.level, &slower.read), std::slice::from_ref(hop));
-            let at = if hop.loss.is_some() { hop.ended } else { hop.sent.max(first_end) };
+            let at = if hop.loss.is_some() { hop.due } else { hop.sent.max(first_end) };
             let cue = Cue::new(CueKind::ReadMessage, at, text).stating(fact).until(last_end);
             let cue = cue.about([hop.from, hop.to].map(|it| report.actor(it)));
             waits.extend((at < last_end).then_some(cue.showing(lost)));
@@ -215,17 +218,20 @@ fn narrate_race(race: &Race, params: &Params, report: &ClusterReport<'_>) -> Vec
     let skipped = if slower.is_control { waits.len().saturating_sub(1) } else { 0 };
     cues.extend(waits.into_iter().skip(skipped));
     if let Some(lost) = own.read.lost.first().filter(|_| own.read.timeouts.is_some()) {
-        let text = tr!("A message of your read is lost. You wait, and retry.");
+        let text = match lost.loss == Some(LossReason::Down) {
+            true => tr!("A message of your read finds a replica down. You wait, and retry."),
+            false => tr!("A message of your read is lost. You wait, and retry."),
+        };
         cues.push(
-            Cue::new(CueKind::ClientsRetrying, lost.ended, text)
+            Cue::new(CueKind::ClientsRetrying, lost.due, text)
                 .about([report.actor(own.read.id.client)]),
         );
     }
     // Each message belongs to the sentence during which it sets off.
     for (target, hop) in own.messages() {
         let cue = cues.iter_mut().filter(|cue| cue.at <= hop.sent).max_by_key(|cue| cue.at);
-        if let Some(cue) = cue.filter(|_| hop.from != hop.to && hop.ended <= last_end) {
-            *cue = cue.clone().showing([KeyMessage { target, sent: hop.sent, ended: hop.ended }]);
+        if let Some(cue) = cue.filter(|_| hop.from != hop.to && hop.due <= last_end) {
+            *cue = cue.clone().showing([KeyMessage { target, sent: hop.sent, ended: hop.due }]);
         }
     }
     let name = if slower.read.value.is_some() { tr!("last answer") } else { tr!("read failed") };
@@ -250,33 +256,41 @@ fn describe_hop(
     let (read, (earlier, later)) = (&racer.read, racer.read.hops.split_at(index));
     let hop = &later[0];
     let (from, to) = (sites.region_name_of(hop.from), sites.region_name_of(hop.to));
-    let is_reverse = |other: &Hop| (other.from, other.to) == (hop.to, hop.from);
+    let is_reverse = |other: &LoggedMessage| (other.from, other.to) == (hop.to, hop.from);
     // The client's end of the route is the client and the replica that it asks.
     let is_own_end = |node| {
-        let is_asked =
-            |it: &Hop| [(it.from, it.to), (it.to, it.from)].contains(&(read.id.client, node));
+        let is_asked = |it: &LoggedMessage| {
+            [(it.from, it.to), (it.to, it.from)].contains(&(read.id.client, node))
+        };
         node == read.id.client || read.hops.iter().any(is_asked)
     };
     // A leader sends these messages in the same step in which it receives the read.
     let is_first_round = read.is_complete()
-        && earlier.last().is_some_and(|it| it.carries_read)
+        && earlier.last().is_some_and(|it| it.operation == Some(read.id))
         && later.get(1).is_some_and(is_reverse);
-    let is_reply = match hop.kind {
+    let is_append = matches!(hop.purpose, Purpose::Copy(_) | Purpose::Control(_));
+    let is_reply = match hop.purpose {
         // A leader's round may use the link on which the forwarded read still awaits its reply.
-        Some(MessageKind::Heartbeat | MessageKind::Append) if racer.level.has_leader() => false,
-        Some(MessageKind::Ack) if racer.level.has_leader() => true,
+        purpose if racer.level.has_leader() && (is_append || purpose == Purpose::Heartbeat) => {
+            false
+        }
+        Purpose::Ack | Purpose::Rejection(_) if racer.level.has_leader() => true,
         _ => {
             earlier.iter().filter(|it| is_reverse(it)).count()
                 > earlier.iter().filter(|it| (it.from, it.to) == (hop.from, hop.to)).count()
         }
     };
+    let is_forwarded = racer.level.has_leader() && read.is_forwarded_by(hop);
     let is_question = !is_reply
         && is_own_end(hop.from)
         && (later.iter().any(is_reverse)
-            || hop.kind == Some(MessageKind::Read)
+            || is_forwarded
             || index == 0 && hop.from == read.id.client);
-    let is_forwarded = hop.carries_read && hop.kind == Some(MessageKind::Read);
-    Some(match (racer.level, hop.kind) {
+    let finds_down = hop.loss == Some(LossReason::Down);
+    Some(match (racer.level, hop.purpose) {
+        _ if racer.is_control && finds_down => {
+            (FactKind::MessageLost, tr!("A {name} would find {to} down.", name = racer.name()))
+        }
         _ if racer.is_control && hop.loss.is_some() => (
             FactKind::MessageLost,
             tr!("A {name} would lose a message to {to}.", name = racer.name()),
@@ -284,19 +298,20 @@ fn describe_hop(
         _ if racer.is_control => {
             (FactKind::WaitedFor, tr!("A {name} would still be waiting.", name = racer.name()))
         }
+        _ if finds_down => (FactKind::MessageLost, tr!("The message from {from} finds {to} down.")),
         _ if hop.loss.is_some() => {
             (FactKind::MessageLost, tr!("The message from {from} to {to} is lost."))
         }
-        _ if is_in_flight && is_forwarded && racer.level.has_leader() && read.value.is_some() => {
+        _ if is_in_flight && is_forwarded && read.value.is_some() => {
             (FactKind::AskedLeader, tr!("Your read must ask the leader.").to_owned())
         }
         _ if is_in_flight && is_question => {
             (FactKind::AskedReplica, tr!("Your read must ask {to}."))
         }
-        (ConsistencyLevel::Log, Some(MessageKind::Append)) if is_first_round => {
+        (ConsistencyLevel::Log, _) if is_append && is_first_round => {
             (FactKind::ReadLogged, tr!("The leader logs the read, and waits for {to}."))
         }
-        (ConsistencyLevel::ReadIndex, Some(MessageKind::Heartbeat)) if is_first_round => {
+        (ConsistencyLevel::ReadIndex, Purpose::Heartbeat) if is_first_round => {
             (FactKind::LeaderCheck, tr!("The leader checks with {to} that it still leads."))
         }
         _ if is_question => (FactKind::AskedReplica, tr!("{from} needs a round trip to {to}.")),
@@ -346,11 +361,14 @@ pub fn result_cue(racer: &RacingRead, params: &Params, report: &ClusterReport<'_
                     newer = assignment(read.key, write.value)
                 ),
                 _ if is_empty => tr!("The {name} takes {time}, and finds no value."),
-                Some(write) if read.value == Some(write.value) => tr!(
+                Some(LastWrite { arrival: Some(Arrival::Carried(age)), .. }) => tr!(
                     "The {name} is fresh: {value} had {age} to arrive.",
-                    age = duration(write.age.as_us())
+                    age = duration(age.as_us())
                 ),
-                Some(write) if !write.is_finished => tr!(
+                Some(LastWrite { arrival: Some(Arrival::Written), .. }) => {
+                    tr!("The {name} is fresh: the replica that answers wrote {value}.")
+                }
+                Some(write) if !write.is_finished && read.value != Some(write.value) => tr!(
                     "The {name} returns {value}; {newer} was unconfirmed.",
                     newer = assignment(read.key, write.value)
                 ),
@@ -376,11 +394,14 @@ fn comparison(racer: &RacingRead, is_lucky: bool) -> String {
         (Some(value), _) if read.is_stale => {
             tr!("A {name} would return the stale {value} after {time}.")
         }
-        (Some(value), Some(write)) if read.value == Some(write.value) => tr!(
+        (Some(value), Some(LastWrite { arrival: Some(Arrival::Carried(age)), .. })) => tr!(
             "A {name} would be fresh: {value} had {age} to arrive.",
-            age = duration(write.age.as_us())
+            age = duration(age.as_us())
         ),
-        (Some(value), Some(write)) if !write.is_finished => tr!(
+        (Some(value), Some(LastWrite { arrival: Some(Arrival::Written), .. })) => {
+            tr!("A {name} would be fresh: the replica that answers wrote {value}.")
+        }
+        (Some(value), Some(write)) if !write.is_finished && read.value != Some(write.value) => tr!(
             "A {name} would return {value}; {newer} was unconfirmed.",
             newer = assignment(read.key, write.value)
         ),

@@ -6,7 +6,8 @@
 
 use super::curve::ROWS;
 use super::diagram::{Latency, Store};
-use super::journey::{EVENTS_MAX, Hop, Journey, Trace};
+use super::journey::{EVENTS_MAX, Journey, Journeys};
+use super::measure::Median;
 use super::params::{ConsistencyLevel, Params, WritePath};
 use figure::RunTarget;
 use figure::run::Run as _;
@@ -18,9 +19,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use store_kit::cluster::param_groups::{Pace, Partition};
 use store_kit::cluster::text::assignment;
-use store_kit::cluster::{
-    ClusterDiagram, ControlRun, LoggedMessage, MessageKind, Purpose, Record, Run,
-};
+use store_kit::cluster::{ClusterDiagram, ControlRun, LoggedMessage, Purpose, Record, Run};
 
 /// The largest number of races that steady traffic contributes.
 const STEADY_RACES_MAX: usize = 6;
@@ -42,7 +41,7 @@ pub struct RacingRead {
 impl RacingRead {
     /// Returns the read's messages with their targets, including the lost ones of earlier attempts.
     /// A control read has none, because the map shows only the run on screen.
-    pub fn messages(&self) -> impl Iterator<Item = (Target, &Hop)> {
+    pub fn messages(&self) -> impl Iterator<Item = (Target, &LoggedMessage)> {
         let hops = self.read.lost.iter().chain(&self.read.hops).filter(|_| !self.is_control);
         hops.map(|hop| (RunTarget::Message(hop.id).into(), hop))
     }
@@ -51,23 +50,23 @@ impl RacingRead {
     /// which is that check or its reply.
     pub fn failed_check<'a>(
         &self,
-        hop: &Hop,
+        hop: &LoggedMessage,
         record: &'a Record,
     ) -> Option<[&'a LoggedMessage; 2]> {
         if self.is_control
-            || (self.level, hop.kind) != (ConsistencyLevel::ReadIndex, Some(MessageKind::Heartbeat))
+            || (self.level, hop.purpose) != (ConsistencyLevel::ReadIndex, Purpose::Heartbeat)
         {
             return None;
         }
         let reply = self.read.hops.iter().find(|it| it.id > hop.id)?;
-        let sent = record.messages.sent_during(hop.sent, reply.ended);
+        let sent = record.messages.sent_during(hop.sent, reply.due);
         let mut checks = sent.iter().filter(|it| {
             (it.from, it.sent, it.purpose) == (hop.from, hop.sent, Purpose::Heartbeat)
                 && it.to != hop.to
         });
         checks.find_map(|check| {
             let mut lost =
-                sent.iter().filter(|it| it.loss.is_some() && it.ended <= Some(reply.ended));
+                sent.iter().filter(|it| it.loss.is_some() && it.ended <= Some(reply.due));
             Some([check, lost.find(|it| it.id == check.id || it.cause == Some(check.id))?])
         })
     }
@@ -145,15 +144,40 @@ pub struct Races(RefCell<Option<Rc<Traced>>>);
 /// The traced reads of a run.
 pub struct Traced {
     inputs: Vec<Input>,
-    /// The reads of the reader's client, in time order.
-    pub reads: Vec<Journey>,
+    /// The reads of the reader's client.
+    pub main: Journeys,
     /// The races, in time order.
     pub races: Vec<Race>,
-    /// The control run of each other row of the picture, if the run has faults or a script. A row
-    /// then measures the same reads whether or not its level is selected.
-    pub rows: Vec<(ConsistencyLevel, Trace)>,
+    /// The control runs, of which the rival's is the first.
+    controls: Vec<(ConsistencyLevel, Journeys)>,
+    has_rows: bool,
     /// True if the run has faults.
     pub has_faults: bool,
+}
+
+impl Traced {
+    /// Returns the control run of each other row of the picture, if the run has faults or a script.
+    /// A row then measures the same reads whether or not its level is selected.
+    pub fn rows(&self) -> &[(ConsistencyLevel, Journeys)] {
+        if self.has_rows { &self.controls } else { &[] }
+    }
+
+    /// Returns the race of the read that the result is about. It replaces the latest race of steady
+    /// traffic, once that is over, if the two reads took different times under the same faults.
+    pub fn median_race(&self, params: &Params, median: Median, now: Time) -> Option<Race> {
+        let latest = self.races.iter().rfind(|race| race.start() <= now)?;
+        let (main, shown, latency) = (&self.main, &latest.own().read, median.latency()?);
+        let is_over = latest.by_arrival()[1].read.ended + pause(params) <= now;
+        if !is_over || is_requested(params, &self.inputs, shown) || shown.latency() == latency {
+            return None;
+        }
+        let is_present = |read: &Journey| {
+            read.value.is_some() && main.faults_by(read.invoked) == main.faults_by(now)
+        };
+        let read = main.reads.iter().find(|it| it.latency() == latency && is_present(it))?;
+        race(params, read, &self.controls[0].1)
+            .filter(|race| is_present(shown) && race.by_arrival()[1].read.ended <= now)
+    }
 }
 
 impl Races {
@@ -163,7 +187,7 @@ impl Races {
         cached.take_if(|old| old.inputs != run.inputs());
         Rc::clone(cached.get_or_insert_with(|| {
             let (settings, inputs) = (&params.values, run.inputs().to_vec());
-            let main = Trace::of(run, params.texts.sites().own_client());
+            let main = Journeys::of(run, params.texts.sites().own_client());
             let is_fault = |it: &Input| !matches!(it.intervention, Intervention::Command { .. });
             let has_faults = settings.has_random_faults()
                 || settings.faults.partition != Partition::None
@@ -172,13 +196,12 @@ impl Races {
             let mut rows = vec![(rival, control(params, run, rival))];
             let races = races(params, run, &main, &rows[0].1);
             let has_rows = has_faults || settings.clients.pace == Pace::Manual;
-            rows.truncate(has_rows.into());
             for row in ROWS {
                 if has_rows && !row.contains(&settings.level) && row[0] != rival {
                     rows.push((row[0], control(params, run, row[0])));
                 }
             }
-            Rc::new(Traced { inputs, reads: main.reads, races, rows, has_faults })
+            Rc::new(Traced { inputs, main, races, controls: rows, has_rows, has_faults })
         }))
     }
 }
@@ -189,8 +212,8 @@ fn rival(selected: ConsistencyLevel) -> ConsistencyLevel {
     if selected == strong { weak } else { strong }
 }
 
-/// Traces the control run at `level`.
-fn control(params: &Params, main: &Run<Store>, level: ConsistencyLevel) -> Trace {
+/// Finds the reads of the control run at `level`.
+fn control(params: &Params, main: &Run<Store>, level: ConsistencyLevel) -> Journeys {
     let mut control = params.clone();
     control.values.level = level;
     if params.values.lazy_level().is_none() {
@@ -198,54 +221,60 @@ fn control(params: &Params, main: &Run<Store>, level: ConsistencyLevel) -> Trace
         control.values.writes = WritePath::Raft;
     }
     let control = ControlRun::new(main.setup(), Latency::config(&control), EVENTS_MAX);
-    Trace::of(&control.run, params.texts.sites().own_client())
+    Journeys::of(&control.run, params.texts.sites().own_client())
+}
+
+/// Returns the time for which the picture keeps a race of steady traffic after its end.
+fn pause(params: &Params) -> Time {
+    params.values.length / PAUSE_DIVISOR
+}
+
+/// Returns true if the reader has requested a read.
+fn is_requested(params: &Params, inputs: &[Input], read: &Journey) -> bool {
+    let starts_read = |input: &Input| {
+        input.at == read.invoked
+            && matches!(input.intervention, Intervention::Command { node, .. } if node == read.id.client)
+    };
+    params.values.clients.pace == Pace::Manual || inputs.iter().any(starts_read)
 }
 
 /// Returns a race for each read that the reader requested. Steady traffic adds the first read
 /// after each fault, the first stale read and the first failed read, unless the previous race is
 /// still running or has only just ended.
-fn races(params: &Params, run: &Run<Store>, main: &Trace, control: &Trace) -> Vec<Race> {
-    let (client, settings) = (params.texts.sites().own_client(), &params.values);
-    let is_control_weak = settings.level == levels(settings.level)[1];
-    let mut races = Vec::new();
-    let mut seen_kinds = Vec::new();
-    let mut next_start = Time::ZERO;
+fn races(params: &Params, run: &Run<Store>, main: &Journeys, control: &Journeys) -> Vec<Race> {
+    let (mut races, mut seen_kinds, mut next_start) = (Vec::new(), Vec::new(), Time::ZERO);
+    // The reads of a moving client differ by replica, so its ordinary example is near the median.
+    let usual = Median::of_reads(main, main.end).and_then(Median::latency);
+    let usual = usual.filter(|_| params.values.clients_move);
     for read in &main.reads {
-        let starts_read = |input: &Input| {
-            input.at == read.invoked
-                && matches!(input.intervention, Intervention::Command { node, .. } if node == client)
-        };
-        let is_requested =
-            settings.clients.pace == Pace::Manual || run.inputs().iter().any(starts_read);
         let kind = (main.faults_by(read.ended), read.is_stale, read.value.is_some());
         let is_new = seen_kinds.len() < STEADY_RACES_MAX && !seen_kinds.contains(&kind);
-        let is_example = is_new && read.invoked >= next_start;
-        if !is_requested && !is_example {
-            continue;
+        let is_untypical = kind == (0, false, true)
+            && usual.is_some_and(|it| read.latency().max(it) - read.latency().min(it) > it / 10);
+        let is_example = is_new && !is_untypical && read.invoked >= next_start;
+        if (is_example || is_requested(params, run.inputs(), read))
+            && let Some(race) = race(params, read, control)
+        {
+            seen_kinds.push(kind);
+            next_start = race.by_arrival()[1].read.ended + pause(params);
+            races.push(race);
         }
-        let distance =
-            |control_read: &&Journey| control_read.invoked.as_us().abs_diff(read.invoked.as_us());
-        // A control read from before a partition would appear to cross it.
-        let comparable = control.reads.iter().filter(|it| control.can_move(it, read.invoked));
-        let Some(control_read) = comparable.min_by_key(distance) else { continue };
-        let control_read = RacingRead {
-            level: rival(settings.level),
-            is_control: true,
-            is_simultaneous: control_read.invoked == read.invoked,
-            read: control_read.starting_at(read.invoked),
-        };
-        seen_kinds.push(kind);
-        let pause = Time::us(settings.length.as_us() / PAUSE_DIVISOR);
-        next_start = read.ended.max(control_read.read.ended) + pause;
-        let shown_read = RacingRead {
-            level: settings.level,
-            read: read.clone(),
-            is_simultaneous: true,
-            is_control: false,
-        };
-        let reads =
-            if is_control_weak { [control_read, shown_read] } else { [shown_read, control_read] };
-        races.push(Race { reads });
     }
     races
+}
+
+/// Pairs a read with the nearest comparable read of the control run.
+fn race(params: &Params, read: &Journey, control: &Journeys) -> Option<Race> {
+    let level = params.values.level;
+    // A control read from before a partition would appear to cross it.
+    let comparable = control.reads.iter().filter(|it| control.can_move(it, read.invoked));
+    let nearest = comparable.min_by_key(|it| it.invoked.as_us().abs_diff(read.invoked.as_us()))?;
+    let other = RacingRead {
+        level: rival(level),
+        is_control: true,
+        is_simultaneous: nearest.invoked == read.invoked,
+        read: nearest.starting_at(read.invoked),
+    };
+    let own = RacingRead { level, read: read.clone(), is_simultaneous: true, is_control: false };
+    Some(Race { reads: if level == levels(level)[1] { [other, own] } else { [own, other] } })
 }

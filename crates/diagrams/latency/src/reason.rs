@@ -1,13 +1,13 @@
 //! The answer to "Why?": the messages that the median read waited for, and the rule of its level.
 
-use super::journey::{Hop, Journey};
+use super::journey::Journey;
 use super::params::{ConsistencyLevel as L, Params, Settings};
 use super::target::LatencyTarget;
 use figure::{Cause, Fact, FactKind, Reason, sentences};
 use i18n::tr;
 use machine::Time;
 use scene::number::duration;
-use store_kit::cluster::ClusterReport;
+use store_kit::cluster::{ClusterReport, LoggedMessage};
 
 /// The largest number of messages that the answer lists.
 const HOPS_MAX: usize = 10;
@@ -18,7 +18,7 @@ pub fn fact(
     kind: FactKind,
     report: &ClusterReport<'_>,
     (level, read): (L, &Journey),
-    hops: &[Hop],
+    hops: &[LoggedMessage],
 ) -> Fact {
     let mut route = report.names.name(hops[0].from);
     for hop in hops {

@@ -69,6 +69,8 @@ pub struct Track<'a> {
     pub newest: Option<Value>,
     /// True if steady traffic has written newer values since the race ended.
     pub is_outdated: bool,
+    /// True if the race is that of the median read, and not the latest one.
+    pub is_median: bool,
 }
 
 impl Track<'_> {
@@ -167,7 +169,9 @@ impl Track<'_> {
             )
         };
         let ([name, title], is_own) = (race::names(level), level == self.params.values.level);
-        if is_own && scene.print {
+        if is_own && self.is_median {
+            scene.fit_text(name_area, &[tr!("Median read")], name_style.bold());
+        } else if is_own && scene.print {
             scene.fit_text(name_area, &[title], name_style.bold());
         } else if is_own {
             scene.fit_text(name_area, &[&tr!("Your {name}"), tr!("Your read")], name_style.bold());

@@ -62,7 +62,7 @@ pub use control_run::ControlRun;
 pub use diagram::{ClusterAt, ClusterDiagram, DrawContext};
 pub use diagram_kit::parts::text::ids;
 pub use episode::{Episode, token as message_token};
-pub use fault_note::draw_fault_note;
+pub use fault_note::{draw_fault_note, draw_faults};
 pub use finding::{StoreFinding, fits_caption, with_remark};
 pub use legend::LEGEND;
 pub use narration::Narrator;

@@ -2,7 +2,6 @@
 
 use super::Track;
 use crate::diagram::is_scripted;
-use crate::journey::Hop;
 use crate::narration::episode;
 use crate::params::ConsistencyLevel;
 use crate::race::{Race, RacingRead};
@@ -12,7 +11,7 @@ use i18n::tr;
 use machine::NodeSet;
 use scene::{Scene, Style};
 use sim::LossReason;
-use store_kit::cluster::{LoggedMessage, MessageKind, Purpose, SHOWN_KEY, text};
+use store_kit::cluster::{LoggedMessage, MessageKind, NEVER_WRITTEN, Purpose, SHOWN_KEY, text};
 use store_kit::geography::{Pins, ROUTE, Traffic};
 
 /// The distance between a link and the lane for each of its directions.
@@ -28,12 +27,13 @@ impl Track<'_> {
     /// Draws the path of a read between regions so far. Each direction has a lane of its own.
     pub(super) fn draw_trail(&self, racer: &RacingRead, pins: &Pins<'_>, scene: &mut Scene) {
         for (_, hop) in racer.messages() {
-            if hop.sent < self.now() && hop.loss.is_none() && self.leaves_region([hop.from, hop.to]) {
+            if hop.sent < self.now() && hop.loss.is_none() && self.leaves_region([hop.from, hop.to])
+            {
                 let path = pins.path((hop.from, hop.to));
                 let [from, to] = [path.0, path.1].map(|it| aside(it, path, LANE_OFFSET));
-                let reached = from.lerp(to, progress(hop.sent, hop.ended, self.now()));
+                let reached = from.lerp(to, progress(hop.sent, hop.due, self.now()));
                 scene.line(from, reached, Style::stroke(ROUTE, 2.0));
-                if hop.ended <= self.now() {
+                if hop.due <= self.now() {
                     scene.arrow_head(from, from.lerp(to, 0.85), 6.0, Style::fill(ROUTE));
                 }
             }
@@ -72,21 +72,20 @@ impl Track<'_> {
         pins.draw((self.run, self.monitor), traffic, scene, annotate);
     }
 
-    fn token(&self, racer: &RacingRead, hop: &Hop) -> Value {
+    fn token(&self, racer: &RacingRead, hop: &LoggedMessage) -> Value {
         let checks_leader = racer.level == ConsistencyLevel::ReadIndex;
-        let word = match (hop.value, hop.kind) {
+        let is_answer = matches!(hop.purpose, Purpose::Found(_) | Purpose::Response(_));
+        let value = hop.purpose.value().filter(|it| is_answer && *it != NEVER_WRITTEN);
+        let word = match (value, hop.purpose) {
             (Some(value), _) if racer.read.key == SHOWN_KEY => {
-                let fill = if hop.value == self.newest { Fill::Solid } else { Fill::Hollow };
+                let fill = if Some(value) == self.newest { Fill::Solid } else { Fill::Hollow };
                 return Value::new(text::value(value), fill);
             }
             (Some(value), _) => &text::register(racer.read.key, value),
             // The leader's check is a round of heartbeats.
-            (_, Some(MessageKind::Heartbeat)) if checks_leader => tr!("still leader?"),
-            (_, Some(MessageKind::Ack)) => tr!("message" => "ok"),
-            (_, kind) if kind == Some(MessageKind::Read) || hop.from == racer.read.id.client => {
-                tr!("request" => "read")
-            }
-            _ => &hop.label,
+            (None, Purpose::Heartbeat) if checks_leader => tr!("still leader?"),
+            (None, Purpose::Query) => tr!("request" => "read"),
+            (None, _) => return self.monitor.message_token(self.run, hop.id),
         };
         Value::new(word, Fill::Hollow)
     }
@@ -95,11 +94,9 @@ impl Track<'_> {
     fn hops(&self) -> Vec<Shown> {
         let hops =
             self.racers().flat_map(|racer| racer.messages().map(move |(_, hop)| (racer, hop)));
-        let shown = |(racer, hop): (&RacingRead, &Hop)| {
-            let Hop { id, from, to, sent, ended, loss, .. } = *hop;
-            let (ends, role, symbol) = ((from, to), Role::Followed, "waited");
-            let transit = Transit { id, ends, sent, ended, loss, role, symbol };
-            Shown { transit, token: self.token(racer, hop) }
+        let shown = |(racer, hop): (&RacingRead, &LoggedMessage)| Shown {
+            transit: hop.followed("waited"),
+            token: self.token(racer, hop),
         };
         hops.filter(|(_, hop)| hop.sent <= self.now()).map(shown).collect()
     }
@@ -145,10 +142,8 @@ impl Track<'_> {
         let lost = checks
             .filter(|it| it.sent >= episode.start && it.ended <= Some(report.now))
             .chain(logged.filter(|it| it.purpose != Purpose::Heartbeat));
-        let shown = |it: &LoggedMessage| Shown {
-            transit: it.followed("lost"),
-            token: report.token(it),
-        };
+        let shown =
+            |it: &LoggedMessage| Shown { transit: it.followed("lost"), token: report.token(it) };
         lost.map(shown).collect()
     }
 }

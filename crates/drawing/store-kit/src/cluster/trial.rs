@@ -1,6 +1,7 @@
 //! Auxiliary runs of a cluster that record only the client history, to measure latency and check
 //! consistency.
 
+use super::record::Record;
 use super::stale_reads::{aborted_writes, stale_reads};
 use super::store::{Cluster, ObservableStore};
 use consistency::history::staleness::ReadStaleness;
@@ -32,6 +33,20 @@ pub struct HistoryRecorder {
 }
 
 impl HistoryRecorder {
+    /// Returns the history in a run's record.
+    pub fn of(record: &Record) -> Self {
+        let mut recorder = Self::default();
+        for (at, note) in &record.history {
+            recorder.record_note(*at, *note);
+        }
+        for (.., reason) in &record.reasons {
+            if let Reason::Executed(id, _) = reason {
+                recorder.committed.push(*id);
+            }
+        }
+        recorder
+    }
+
     /// Returns the stale reads, in order of invocation.
     pub fn stale_reads(&self) -> Vec<ReadStaleness> {
         let aborted = aborted_writes(self.abandoned.iter().copied(), self.committed.clone());

@@ -32,6 +32,8 @@ pub struct RecordWriter<S: ObservableStore> {
     pub record: Record,
     /// True if the record includes the messages.
     pub logs_messages: bool,
+    /// False if only the messages, the faults and the requests matter, so that no state is checked.
+    checks_states: bool,
     /// The processes that have stepped since their last sample, if the record includes shown states.
     pub(super) unsampled: Option<NodeSet>,
     store: S,
@@ -103,7 +105,23 @@ impl<S: ObservableStore> RecordWriter<S> {
             blocked: None,
         };
         let record = Record { connectivity_changes: vec![first], ..Record::default() };
-        Self { record, logs_messages: false, unsampled: None, store, servers, state }
+        Self {
+            record,
+            logs_messages: false,
+            checks_states: true,
+            unsampled: None,
+            store,
+            servers,
+            state,
+        }
+    }
+
+    /// Creates a writer that logs every message, but does not look at the servers' states.
+    pub fn of_messages(store: S, servers: NodeSet) -> Self {
+        let mut writer =
+            Self { logs_messages: true, checks_states: false, ..Self::new(store, servers) };
+        writer.record.shared.messages = diagram_kit::record::MessageLog::unlimited();
+        writer
     }
 
     fn record_client_note(&mut self, at: Time, note: ClientNote) {
@@ -392,6 +410,9 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
     fn on_step(&mut self, world: &World<S>, node: NodeId) {
         let servers = |id| store::server(world, id);
         self.record.shared.messages.after_step();
+        if !self.checks_states {
+            return;
+        }
         self.note_step(world, node);
         if let Some(state) = servers(node).filter(|_| !self.state.unstored.is_empty()) {
             let shown = S::server_view(state).value;
