@@ -79,6 +79,8 @@ const PRODUCT: Style = Style::fill(Color::Surface).outlined(Color::Ink, 1.75);
 pub const UNBEATEN: Style = Style::fill(Color::Yellow).outlined(Color::Ink, 1.25);
 /// The style of the frontier.
 pub const FRONTIER_LINE: Style = Style::stroke(Color::Yellow, 5.0);
+/// The style of a frontier that other seeds would move.
+pub const NOISY_FRONTIER_LINE: Style = FRONTIER_LINE.alpha(130);
 const POINTER: Style = Style::stroke(Color::Muted, 1.0);
 
 /// The distance up to which a tied design is too close to another to be selected.
@@ -422,7 +424,7 @@ impl Canvas<'_> {
         }
         // With random faults, other seeds would put other designs on the frontier.
         let (style, name) = match self.chart.params.values.is_too_noisy() {
-            true => (FRONTIER_LINE.alpha(130), tr!("On the frontier in these runs")),
+            true => (NOISY_FRONTIER_LINE, tr!("On the frontier in these runs")),
             false => (FRONTIER_LINE, tr!("On the frontier")),
         };
         let style = if is_linearizable { style } else { Style::stroke(Color::Ink, 1.5).dashed() };

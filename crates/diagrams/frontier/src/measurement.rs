@@ -12,7 +12,6 @@
 
 use super::params::Axis;
 use super::plans::Plan;
-use scene::number;
 
 /// The number of axes.
 pub const AXES: usize = Axis::ALL.len();
@@ -36,6 +35,19 @@ pub enum Coverage {
     LowerBound = 1,
     /// The value is measured.
     Complete = 2,
+}
+
+/// The result of comparing a design with another on one axis, from the best to the worst.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Comparison {
+    /// The mean is lower by more than the uncertainty of both designs.
+    ClearlyBetter,
+    /// The mean is not higher.
+    NoWorse,
+    /// The mean is higher, but within the uncertainty and within [`TIE_MAX`].
+    Tied,
+    /// The mean is higher than a tie allows.
+    Worse,
 }
 
 /// The measured results of one design.
@@ -82,11 +94,19 @@ impl Measurement {
         axes.into_iter().all(|axis| self.value_or_bound(axis).is_some())
     }
 
+    /// Returns the mean on an axis as texts show it, without its unit.
+    pub fn shown(&self, axis: Axis) -> figure::Measurement {
+        let mean = figure::Measurement::number(self.value(axis));
+        match self.coverage[axis as usize] {
+            Coverage::Missing => figure::Measurement::Unfinished,
+            Coverage::LowerBound => mean.at_least(),
+            Coverage::Complete => mean,
+        }
+    }
+
     /// Formats the mean on an axis, without its unit.
     pub fn text(&self, axis: Axis) -> String {
-        let qualifier = if self.is_lower_bound(axis) { "≥ " } else { "" };
-        let text = |value| format!("{qualifier}{}", number::decimal(value, 1));
-        self.value_or_bound(axis).map_or_else(|| "\u{2013}".to_owned(), text)
+        self.shown(axis).to_string()
     }
 
     /// Returns true if this design's mean is lower than `other`'s on one axis, and higher on
@@ -106,19 +126,24 @@ impl Measurement {
     /// Returns true if this design is better than `other` on one axis, by more than the uncertainty
     /// of both, and is at least tied on the other axis.
     pub fn beats(&self, other: &Self, axes: [Axis; 2]) -> bool {
-        let mut is_clearly_better = false;
-        for axis in axes {
-            let (mean, own_uncertainty) = self.values[axis as usize];
-            let (other_mean, other_uncertainty) = other.values[axis as usize];
-            let excess = mean - other_mean;
-            let uncertainty = own_uncertainty + other_uncertainty;
-            let tie_margin = uncertainty.min(other_mean * TIE_MAX);
-            if excess > tie_margin {
-                return false;
-            }
-            is_clearly_better |= excess < -uncertainty;
+        let [x, y] = axes.map(|axis| self.compare(other, axis));
+        x.min(y) == Comparison::ClearlyBetter && x.max(y) != Comparison::Worse
+    }
+
+    /// Compares this design with `other` on one axis.
+    pub fn compare(&self, other: &Self, axis: Axis) -> Comparison {
+        let (mean, own_uncertainty) = self.values[axis as usize];
+        let (other_mean, other_uncertainty) = other.values[axis as usize];
+        let (excess, uncertainty) = (mean - other_mean, own_uncertainty + other_uncertainty);
+        if excess < -uncertainty {
+            Comparison::ClearlyBetter
+        } else if excess <= 0.0 {
+            Comparison::NoWorse
+        } else if excess <= uncertainty.min(other_mean * TIE_MAX) {
+            Comparison::Tied
+        } else {
+            Comparison::Worse
         }
-        is_clearly_better
     }
 
     /// Encodes the results, so that a worker can send them to the page.

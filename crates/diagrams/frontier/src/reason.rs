@@ -2,7 +2,7 @@
 
 use super::designs::Designs;
 use super::finding::Finding;
-use super::measurement::Measurement;
+use super::measurement::{Comparison, Measurement};
 use super::params::{Axis, Params};
 use super::plans::Plan;
 use super::store::StoreKind;
@@ -31,12 +31,19 @@ pub fn reason(params: &Params, designs: &Designs, rank: Finding<'_>) -> Option<R
     let (kind, text) = if let Some(text) = nearer_leader(params, user_design, better) {
         (FactKind::NearerLeader, text)
     } else {
-        let text = tr!(
-            "Another design is clearly better on one axis, and no worse on the other. It uses \
-             {store}, with replicas in {regions}.",
-            store = better.plan.store.label(),
-            regions = better.plan.placement(&sites.matrix)
-        );
+        let (store, regions) = (better.plan.store.label(), better.plan.placement(&sites.matrix));
+        let [x, y] = params.values.axes().map(|axis| better.compare(user_design, axis));
+        let text = match x.max(y) {
+            Comparison::ClearlyBetter | Comparison::NoWorse => tr!(
+                "Another design is clearly better on one axis, and no worse on the other. It uses \
+                 {store}, with replicas in {regions}."
+            ),
+            Comparison::Tied => tr!(
+                "Another design is clearly better on one axis, and within 10 % on the other. It \
+                 uses {store}, with replicas in {regions}."
+            ),
+            Comparison::Worse => return None,
+        };
         (FactKind::BetterDesign, text)
     };
     let fact = Fact::new(kind).with("design", better.plan.query(&sites.matrix));

@@ -3,11 +3,12 @@
 
 use super::designs::{Designs, Scope};
 use super::diagram::latency_bound_ms;
-use super::draw::{FRONTIER_LINE, IMPOSSIBLE, UNBEATEN, USER};
+use super::draw::{FRONTIER_LINE, IMPOSSIBLE, NOISY_FRONTIER_LINE, UNBEATEN, USER};
 use super::measurement::Measurement;
 use super::params::{Axis, Params};
 use super::scale;
 use super::target::FrontierTarget;
+use diagram_kit::parts::text::attributes;
 use diagram_kit::plot::Plot;
 use diagram_kit::summary::{
     self, draw_callout, draw_label, find_room, mark_this_run, this_run_size,
@@ -16,6 +17,7 @@ use figure::panes::Label;
 use i18n::tr;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Color, Hit, Point, Rect, Scene, Shape, Style};
+use store_kit::cluster::draw_faults;
 
 const IMPOSSIBLE_ZONE: Label =
     Label { id: "impossible", text: tr!(const "Impossible if linearizable") };
@@ -44,6 +46,8 @@ const RIGHT: Point = Point::new(1.0, 0.0);
 /// Draws the summary into the present pane.
 pub fn draw(params: &Params, designs: &Designs, scene: &mut Scene) {
     let (area, text) = (summary::area(scene), scene.typography());
+    let settings = &params.values;
+    let area = draw_faults(settings.network.loss, settings.faults.crashes > 0, area, scene);
     let list_height = 3.0 * text.label.font.line_height() + 2.0;
     let [chart, list] = area.rows([Share(1.0), Fixed(list_height)], 0.0);
     draw_systems(list, scene);
@@ -61,7 +65,8 @@ pub fn draw(params: &Params, designs: &Designs, scene: &mut Scene) {
     plot.draw_axes(scene, &x, &y);
     plot.draw_ticks(scene, true, ends[0]);
     plot.draw_ticks(scene, false, ends[1]);
-    Zones { plot, ends, scene }.draw(latency_bound_ms(params), &frontier, own);
+    let is_noisy = settings.has_random_faults();
+    Zones { plot, ends, is_noisy, scene }.draw(latency_bound_ms(params), &frontier, own);
 }
 
 /// Lists the real systems. They have no place in the chart, where they would look measured.
@@ -80,6 +85,8 @@ struct Zones<'a> {
     plot: Plot,
     /// The largest value on each axis.
     ends: [f64; 2],
+    /// True if random faults decide which designs are fastest, so that other seeds give another line.
+    is_noisy: bool,
     scene: &'a mut Scene,
 }
 
@@ -109,13 +116,14 @@ impl Zones<'_> {
                 .line_to(self.plot.point(1.0, 1.0))
                 .close()
                 .draw(Style::fill(Color::Green).alpha(40));
-            self.plot.draw_line(self.scene, &line, FRONTIER_LINE);
+            let style = if self.is_noisy { NOISY_FRONTIER_LINE } else { FRONTIER_LINE };
+            self.plot.draw_line(self.scene, &line, style);
         }
         for design in frontier {
             self.scene.circle(self.position(design), 4.5, UNBEATEN);
         }
-        if let Some(at) = own.map(|it| self.position(it)) {
-            self.mark_own(at);
+        if let Some(design) = own {
+            self.mark_own(design);
         }
         let (name, rule) = (
             IMPOSSIBLE_ZONE.shown(self.scene),
@@ -132,10 +140,16 @@ impl Zones<'_> {
         }
     }
 
-    fn mark_own(&mut self, at: Point) {
+    fn mark_own(&mut self, design: &Measurement) {
+        let [read, write] = AXES.map(|axis| {
+            let value = design.shown(axis).noisy_if(self.is_noisy);
+            let value = value.describe(|it| format!("{it} {}", axis.unit()));
+            tr!("{label}: {value}", label = axis.label())
+        });
+        let (at, label) = (self.position(design), attributes(&[tr!("this run"), &read, &write]));
         self.scene.mark(at, Shape::Diamond, 8.0, USER);
         let rect = Rect::around(at, 8.0, 8.0);
-        self.scene.add_hit(Hit::pointer_only(FrontierTarget::UserDesign, tr!("this run"), rect));
+        self.scene.add_hit(Hit::pointer_only(FrontierTarget::UserDesign, label, rect));
         self.plot.occupied.push(rect);
         let size = this_run_size(self.scene);
         if let Some(room) = find_room(self.scene, &mut self.plot, size, &[at], RIGHT) {
@@ -161,6 +175,10 @@ impl Zones<'_> {
     fn name_zones(&mut self, [top, first]: [Point; 2], end: Point, design: &Measurement) {
         let text = self.scene.typography();
         let [frontier, trivial] = [FRONTIER, TRIVIAL].map(|it| it.shown(self.scene));
+        let [frontier, trivial] = [frontier, trivial].map(|value| match self.is_noisy {
+            true => tr!("{value} in these runs"),
+            false => value,
+        });
         let model = tr!("simulated: {store}", store = design.plan.store.label());
         let corner = self.plot.point(1.0, 1.0);
         let mut label = |texts: &[_], anchors: &[Point], toward| {

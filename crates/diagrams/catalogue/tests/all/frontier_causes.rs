@@ -1,8 +1,9 @@
 //! The causes that `frontier` states.
 
+use crate::agreeing_texts::picture;
 use crate::cause_claims::check_causes;
 use crate::cluster_causes::confirms;
-use crate::helpers::{finish, open};
+use crate::helpers::{finish, measured, open};
 use crate::random_runs::bounded_run;
 use figure::{Action, Figure};
 
@@ -87,4 +88,25 @@ fn the_leader_alone_is_credited_only_if_no_replica_moves() {
         text.starts_with("The better design has its leader in Dublin instead of Frankfurt"),
         "{text}"
     );
+}
+
+const CONTINENTS: &str =
+    "frontier?v=1&y=write&net=continents&users=iad.dub.lon&in=iad.sea.dub&lead=sea";
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn the_summary_of_a_noisy_result_claims_only_these_runs() {
+    let mut figure = measured(&format!("{CONTINENTS}&loss=0.4%&crash=3&panes=summary"));
+    assert_eq!(figure.report().headline.title, "Too noisy to rank");
+    let texts = picture(&mut figure, "designs").replace('\n', " ");
+    assert!(texts.contains("Frontier in these runs"), "{texts}");
+    assert!(texts.contains("message loss and crashes"), "{texts}");
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_design_with_a_higher_load_is_only_tied() {
+    let figure = measured(&format!("{CONTINENTS}&x=load&store=flexible"));
+    let reason = figure.reason().expect("a reason").text.replace('\u{a0}', " ");
+    assert!(reason.contains("within 10 % on the other"), "{reason}");
 }
