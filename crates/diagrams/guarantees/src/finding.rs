@@ -155,7 +155,7 @@ impl<'a> ChainOutcome<'a> {
             }
             (Axis::Availability, _) => {
                 let (failed, begun) =
-                    (self.at.report.total().failed(), self.at.report.total().begun());
+                    (self.at.report.shown_total().failed(), self.at.report.shown_total().begun());
                 tr!("The weakest service is {bound} available, but {failed} of {count} request \
                      failed."
                     | "The weakest service is {bound} available, but {failed} of {count} requests \
@@ -176,7 +176,7 @@ impl<'a> ChainOutcome<'a> {
         stale: Option<StaleRead>,
     ) -> Headline {
         let (composition, report) = (self.composition, &self.at.report);
-        let (answered, begun) = (report.total().answered, report.total().begun());
+        let (answered, begun) = (report.shown_total().answered, report.shown_total().begun());
         let offers = |axis| composition.offered[axis] > 0;
         let total = Axis::ALL.into_iter().filter(|axis| offers(*axis)).count();
         let not_offered = match (offers(Axis::Order), offers(Axis::Recency)) {
@@ -230,7 +230,7 @@ impl<'a> ChainOutcome<'a> {
     }
 
     fn no_read_headline(&self) -> Headline {
-        let (report, total) = (&self.at.report, self.at.report.total());
+        let (report, total) = (&self.at.report, self.at.report.shown_total());
         let (tone, title, sentence) = match (self.moment(), total.failed()) {
             (None, _) => (
                 Tone::Waiting,
@@ -311,7 +311,7 @@ impl Outcome for ChainOutcome<'_> {
             Finding::NoRead { .. } => self.no_read_headline(),
             Finding::Expired { gateway, expiry, .. } => {
                 let (answered, begun) =
-                    (self.at.report.total().answered, self.at.report.total().begun());
+                    (self.at.report.shown_total().answered, self.at.report.shown_total().begun());
                 let (service, time) =
                     (self.graph.subject(gateway), number::duration(expiry.as_us()));
                 let rule = tr!("{service} rejects every request from {time} on.");

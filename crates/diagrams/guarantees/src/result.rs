@@ -48,7 +48,7 @@ pub fn shortfall(
     report: &ClusterReport<'_>,
     axis: Axis,
 ) -> Option<Shortfall> {
-    let requests = report.total();
+    let requests = report.shown_total();
     let (failed, total) = (requests.failed(), requests.begun());
     let offers_linearizability = axis == Axis::Order && composition.offered[axis] == LINEARIZABLE;
     let violates_linearizability =
