@@ -8,7 +8,8 @@
 use crate::timeline::{Band, Outcome, Span, Timeline};
 use i18n::tr;
 use machine::Time;
-use scene::{Color, Point, Rect, Scene, Shape, Style, TextStyle, metrics};
+use scene::history::{self, BOX_PADDING, Bar, Painter};
+use scene::{Color, Dash, Point, Rect, Scene, Style, TEXT, TextStyle, metrics};
 use serde::{Deserialize, Serialize};
 
 // All sizes are in CSS pixels.
@@ -114,6 +115,7 @@ pub(crate) struct Drawing<'a> {
     labels: &'a dyn Fn(&Span) -> Labels,
     /// The area of the lanes.
     plot: Rect,
+    painter: Painter,
     picture: TimelinePicture,
 }
 
@@ -150,7 +152,9 @@ impl<'a> Drawing<'a> {
             hidden_lanes,
             ..TimelinePicture::default()
         };
-        Self { timeline, window, labels, plot, picture }
+        let area = Rect::new(NAME_X, 0.0, window.width - NAME_X, window.height);
+        let painter = Painter { area, obstacles: Vec::new() };
+        Self { timeline, window, labels, plot, painter, picture }
     }
 
     /// Draws the window. `has_arrows` shows the real-time order within the witness.
@@ -259,8 +263,7 @@ impl<'a> Drawing<'a> {
         const HIT_MARGIN: f32 = 4.0;
         let top = FIRST_ROW_TOP + FAULT_ROW_HEIGHT * row as f32;
         if row == 0 {
-            let anchor = Point::new(NAME_X, top + HEIGHT / 2.0);
-            scene.text_middle(anchor, tr!("Faults"), TextStyle::new(13.0).muted());
+            self.painter.draw_name(scene, top + HEIGHT / 2.0, tr!("Faults"));
         }
         let mut drawn_to = f32::MIN;
         for band in bands {
@@ -275,9 +278,8 @@ impl<'a> Drawing<'a> {
             let shade = Rect { y: self.plot.y, h: self.plot.h, ..rect };
             scene.rect(shade, 0.0, Style::fill(Color::Orange).alpha(18));
             scene.rect(rect, 3.0, Style::fill(Color::Orange).alpha(70));
-            let text_style = TextStyle::new(13.0);
-            if metrics::text_width(&band.name, text_style.font) + 2.0 * LABEL_PADDING <= rect.w {
-                scene.text_middle(rect.center(), band.name.clone(), text_style.middle());
+            if metrics::text_width(&band.name, TEXT.font) + 2.0 * LABEL_PADDING <= rect.w {
+                scene.text_middle(rect.center(), band.name.clone(), TEXT.middle());
             }
             self.add_item(rect.inset(-HIT_MARGIN, 0.0), band.description.clone());
         }
@@ -296,21 +298,19 @@ impl<'a> Drawing<'a> {
         let end = self.window.from + self.window.span;
         let last_index = rest.partition_point(|span| (span.start as f64) < end).saturating_sub(1);
         let (first, last) = (rest[0].process, rest[last_index].process);
-        let text_style = TextStyle::new(13.0).muted();
         let name = match (first == last, self.is_narrow()) {
             (true, false) => tr!("Process {first}"),
             (true, true) => tr!("process" => "P{first}"),
             (false, _) => tr!("P{first} to P{last}"),
         };
-        let name = metrics::ellipsize(&name, text_style.font, self.plot.x - (NAME_X + GAP_TO_PLOT));
-        scene.text_middle(Point::new(NAME_X, y), name, text_style);
+        let name = metrics::ellipsize(&name, TEXT.font, self.plot.x - (NAME_X + GAP_TO_PLOT));
+        self.painter.draw_name(scene, y, &name);
     }
 
     /// Draws the operations of a lane that are not in the witness.
     fn draw_lane(&mut self, scene: &mut Scene, lane: usize) {
         let (spans, y) = (&self.timeline.lanes[lane], self.y(lane));
-        let line = Style::stroke(Color::Line, 1.0);
-        scene.line(Point::new(self.plot.x, y), Point::new(self.plot.right(), y), line);
+        history::draw_lane(scene, self.plot, y);
         let mut merged_bars: Vec<Rect> = Vec::new();
         let mut index = self.first_after(spans, self.plot.x);
         while let Some(span) = spans.get(index) {
@@ -354,41 +354,28 @@ impl<'a> Drawing<'a> {
     }
 
     fn draw_bar(&mut self, scene: &mut Scene, span: &Span, rect: Rect) {
-        const LARGE_FONT_BAR_HEIGHT_MIN: f32 = 24.0;
-        const LABEL_PADDING: f32 = 3.0;
         const STATE_LANE_HEIGHT_MIN: f32 = 68.0;
         const STATE_OFFSET: f32 = 12.0;
-        let (color, width) = match span.outcome {
-            _ if span.is_in_witness => (Color::Red, 2.25),
-            Outcome::Succeeded => (Color::Ink, 1.25),
-            Outcome::Failed | Outcome::Unknown | Outcome::Pending => (Color::Gray, 1.25),
+        let (color, dash, suffix) = match span.outcome {
+            Outcome::Succeeded => (Color::Ink, Dash::Solid, ""),
+            Outcome::Failed => (Color::Gray, Dash::Solid, tr!("(failed)")),
+            Outcome::Unknown => (Color::Gray, Dash::Dashed, tr!("(unknown)")),
+            Outcome::Pending => (Color::Gray, Dash::Dotted, tr!("(pending)")),
         };
-        let style = Style::stroke(color, width).filled(Color::Surface);
-        let (style, suffix) = match span.outcome {
-            Outcome::Succeeded => (style, ""),
-            Outcome::Failed => (style, tr!("(failed)")),
-            Outcome::Unknown => (style.dashed(), tr!("(unknown)")),
-            Outcome::Pending => (style.dotted(), tr!("(pending)")),
-        };
-        scene.rect(rect, 4.0, style);
+        let color = if span.is_in_witness { Color::Red } else { color };
+        let text_style = Bar { rect, color, dash }.draw_box(scene, false);
+        self.painter.obstacles.push(rect);
         let (left, right) = (rect.x.max(self.plot.x), rect.right().min(self.plot.right()));
         let visible = Rect { x: left, w: right - left, ..rect };
         if visible.w < LABELLED_WIDTH_MIN && !span.is_in_witness {
             return;
         }
         let Labels { text, state, description } = (self.labels)(span);
-        let font_size = if rect.h < LARGE_FONT_BAR_HEIGHT_MIN { 12.0 } else { 14.0 };
-        let text_style = TextStyle::new(font_size).middle();
-        let text_style = match color {
-            Color::Red => text_style.bold().color(Color::Red),
-            Color::Gray => text_style.muted(),
-            _ => text_style,
-        };
-        let label = fit_label(&text, suffix, text_style, visible.w - 2.0 * LABEL_PADDING);
+        let label = fit_label(&text, suffix, text_style, visible.w - BOX_PADDING);
         scene.text_middle(visible.center(), label, text_style);
         if let Some(point) = span.linearization_point {
-            let anchor = Point::new(self.x(point as f64 + LINEARIZATION_MARK), rect.bottom());
-            scene.mark(anchor, Shape::Tick, 4.0, Style::stroke(Color::Blue, 2.0));
+            let x = self.x(point as f64 + LINEARIZATION_MARK);
+            history::draw_linearization_point(scene, x, rect);
         }
         let has_room = metrics::text_width(&state, SMALL.font) <= visible.w;
         if has_room && self.picture.lane_height >= STATE_LANE_HEIGHT_MIN && !state.is_empty() {
@@ -399,22 +386,13 @@ impl<'a> Drawing<'a> {
     }
 
     /// Draws an arrow for each pair of the witness that real time orders.
-    fn draw_arrows(&self, scene: &mut Scene) {
-        /// The horizontal room that an arrow needs for its head.
-        const HEAD_ROOM: f32 = 8.0;
-        /// The distance from each end to its control point, as a share of the arrow's width.
-        const BEND_SHARE: f32 = 0.6;
-        let style = Style::stroke(Color::Red, 1.5);
-        for [(lane, span), (next_lane, next)] in self.timeline.precedences() {
-            let (before, after) = (self.bar(*lane, span), self.bar(*next_lane, next));
-            let from = Point::new(before.right(), before.center().y);
-            let to = Point::new(after.x - 1.0, after.center().y);
-            if to.x - from.x >= HEAD_ROOM {
-                let bend = (to.x - from.x) * BEND_SHARE;
-                let (first, second) = (from.offset(bend, 0.0), to.offset(-bend - HEAD_ROOM, 0.0));
-                scene.path().move_to(from).cubic_to(first, second, to).draw(style);
-                scene.arrow_head(second, to, 5.0, style.filled(Color::Red));
-            }
+    fn draw_arrows(&mut self, scene: &mut Scene) {
+        let timeline = self.timeline;
+        let mut bars = self.painter.obstacles.clone();
+        bars.extend(timeline.witness.iter().map(|(lane, span)| self.bar(*lane, span)));
+        for pair in timeline.precedences() {
+            let [before, after] = pair.map(|(lane, span)| self.bar(*lane, span));
+            self.painter.draw_order(scene, (before, after), &bars);
         }
     }
 }

@@ -2,20 +2,19 @@
 //!
 //! Each node has a horizontal *lane*, and each step has a column. The `layout` depends only on the
 //! whole run, so nothing moves while the reader steps through it. The `frame` surrounds the lanes,
-//! `events` are drawn on them, and `messages` between them. Each of those asks for `labels`, which
-//! are placed last, in the order of their importance.
+//! `events` are drawn on them, and `messages` between them. All of them give their positions to
+//! [`scene::space_time`], which paints them and places their labels.
 
 mod events;
 mod frame;
-mod labels;
 mod layout;
 mod messages;
 
 use crate::replay::{Outcome, Replay};
 use crate::step::Step;
-use labels::Labels;
 use layout::Layout;
 use scene::Scene;
+use scene::space_time::Painter;
 use serde::Serialize;
 
 /// The point of a picture at which a reader can deliver a message or fire a timer.
@@ -37,26 +36,29 @@ struct Picture<'a> {
     /// The last step that is drawn.
     shown: usize,
     scene: Scene,
-    labels: Labels,
+    painter: Painter,
 }
 
 impl Replay {
     /// Draws the run up to a step.
     #[must_use]
     pub fn draw(&self, shown_step: usize, size: (f32, f32)) -> Scene {
+        let layout = Layout::of(self, size);
         let mut picture = Picture {
             replay: self,
-            layout: Layout::of(self, size),
+            painter: Painter::new(layout.lanes),
+            layout,
             shown: shown_step.min(self.recording.end()),
             scene: Scene::default(),
-            labels: Labels::default(),
         };
         picture.scene.clear(size.0, size.1);
         picture.draw_frame();
         picture.draw_periods();
-        picture.draw_messages();
+        picture.add_messages();
+        picture.painter.draw_arrows_and_bands(&mut picture.scene);
+        picture.draw_timers_and_slots();
         picture.draw_events();
-        picture.labels.draw(&mut picture.scene, picture.layout.label_area());
+        picture.painter.draw_labels(&mut picture.scene, picture.layout.label_area());
         picture.scene
     }
 

@@ -4,14 +4,14 @@
 //! The horizontal axis counts invocations and responses, because only their order matters.
 
 use consistency::{RegisterChecker, RegisterOp, Status};
-use diagram_kit::lanes::HAIRLINE;
-use diagram_kit::parts::label::{extent, is_free, try_fit};
+use diagram_kit::parts::label::try_fit;
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, Progress, Time};
 use protocols::store::client::{Op, Outcome, Value};
+use scene::history::{self, Bar, Painter};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
+use scene::{Color, Dash, Hit, Point, Rect, Scene, Style, TEXT, metrics};
 use store_kit::cluster::{ClientOperation, ClusterReport, NEVER_WRITTEN, SHOWN_KEY, text};
 
 /// The largest number of requests in the picture.
@@ -21,7 +21,6 @@ const LANE_HEIGHT_MAX: f32 = 84.0;
 const NAME_WIDTH: f32 = 62.0;
 /// The height of the single copy, and of the note below it.
 const ROW_HEIGHT: f32 = 36.0;
-const LABEL: TextStyle = TextStyle::new(13.0);
 
 /// A request, with its positions on the axis.
 struct Request<'a> {
@@ -154,7 +153,7 @@ pub fn draw(report: &ClusterReport<'_>, is_stored: bool, area: Rect, scene: &mut
     let is_initial = |it: &Request<'_>| is_stored && it.end == 1 && it.instant.is_some();
     let requests: Vec<_> = excerpt.requests.iter().filter(|it| !is_initial(it)).collect();
     let Some(first) = requests.first() else {
-        scene.fit_text(area, &[tr!("This run has no requests to show.")], LABEL.middle().muted());
+        scene.fit_text(area, &[tr!("This run has no requests to show.")], TEXT.middle().muted());
         return;
     };
     let mut clients: Vec<NodeId> = requests.iter().map(|it| it.operation.id.client).collect();
@@ -168,18 +167,20 @@ pub fn draw(report: &ClusterReport<'_>, is_stored: bool, area: Rect, scene: &mut
         let share = (position - first.begin as f32 + 0.5) / (excerpt.length - first.begin) as f32;
         copy.x + copy.w * share.clamp(0.0, 1.0)
     };
-    scene.fit_text(title, &[tr!("Single copy")], LABEL.muted());
-    scene.fit_text(note, &[&excerpt.note()], LABEL.middle().muted());
+    scene.fit_text(title, &[tr!("Single copy")], TEXT.muted());
+    scene.fit_text(note, &[&excerpt.note()], TEXT.middle().muted());
     draw_copy(scene, copy, &excerpt.values(), &x);
+    // Without obstacles, a label hides the lines of the instants above it.
+    let painter = Painter { area, obstacles: Vec::new() };
     for (index, client) in clients.iter().enumerate() {
         let lane = lanes.row(index, clients.len(), 0.0);
         let (y, name) = (lane.y + lane.h * 0.65, text::client(report.names, *client));
-        try_fit(scene, area, Point::new(area.x, y), &[&name], LABEL.muted());
-        scene.line(Point::new(copy.x, y), Point::new(copy.right(), y), HAIRLINE.alpha(70));
+        painter.draw_name(scene, y, &name);
+        history::draw_lane(scene, copy, y);
         for request in requests.iter().filter(|it| it.operation.id.client == *client) {
             let (left, h) = (x(request.begin as f32), (lane.h * 0.3).min(18.0));
             let bar = Rect::new(left, y - h / 2.0, x(request.end as f32) - left, h);
-            draw_bar(scene, request, bar, excerpt.cutoff.unwrap_or(Time::MAX));
+            draw_bar(scene, &painter, request, bar, excerpt.cutoff.unwrap_or(Time::MAX));
             if let Some(at) = request.instant.map(|instant| Point::new(x(instant), y)) {
                 scene.line(at, Point::new(at.x, copy.y), Style::stroke(Color::Ink, 1.0).dashed());
                 scene.circle(at, h * 0.3, Style::fill(Color::Ink));
@@ -196,30 +197,22 @@ fn draw_copy(scene: &mut Scene, row: Rect, values: &[(f32, Value)], x: &dyn Fn(f
         if rect.w > 0.0 {
             let fill = if next.is_none() { Color::Blue } else { Color::Surface };
             scene.rect(rect, 0.0, Style::stroke(Color::Ink, 1.0).filled(fill));
-            let style = LABEL.bold().middle().color(scene::tokens::text_on(fill));
+            let style = TEXT.bold().middle().color(scene::tokens::text_on(fill));
             let texts = [&*text::assignment(SHOWN_KEY, *value), &text::value_or(*value, "–")];
             try_fit(scene, rect, rect.center(), &texts, style);
         }
     }
 }
 
-fn draw_bar(scene: &mut Scene, request: &Request<'_>, bar: Rect, until: Time) {
+fn draw_bar(scene: &mut Scene, painter: &Painter, request: &Request<'_>, rect: Rect, until: Time) {
     let color = if request.is_impossible { Color::Red } else { Color::Ink };
-    let outline = Style::stroke(color, 1.5).filled(Color::Surface);
-    let is_answered = request.operation.answered_by(until);
-    scene.rect(bar, bar.h / 4.0, if is_answered { outline } else { outline.dashed() });
+    let dash = if request.operation.answered_by(until) { Dash::Solid } else { Dash::Dashed };
+    let style = Bar { rect, color, dash }.draw_box(scene, false).bold();
     let plain = ClientOperation { stale: None, inversion: None, ..request.operation.clone() };
     let labels = text::operation_labels(&plain, until);
-    let (at, style) =
-        (Point::new(bar.center().x, bar.y - 10.0), LABEL.bold().middle().color(color));
-    let fits = |label: &&String| {
-        let rect = extent(at, label, style);
-        rect.w <= bar.w + 24.0 && is_free(scene, rect)
-    };
-    if let Some(label) = labels.iter().find(fits) {
-        // The label hides the lines of the instants above it.
-        scene.rect(extent(at, label, style), 0.0, Style::fill(Color::Surface));
-        try_fit(scene, scene.bounds(), at, &[label], style);
-    }
-    scene.add_hit(Hit::pointer_only(RunTarget::Operation(request.index), &labels[0], bar));
+    let wordings = labels.iter().map(String::as_str);
+    let fitting = wordings.filter(|it| metrics::text_width(it, style.font) <= rect.w + 24.0);
+    let above = Point::new(rect.center().x, rect.y - 11.0);
+    painter.draw_label(scene, &Vec::from_iter(fitting), &[(above, style)]);
+    scene.add_hit(Hit::pointer_only(RunTarget::Operation(request.index), &labels[0], rect));
 }

@@ -1,15 +1,15 @@
 //! The layout of horizontal lanes over a window of time, with their axis and playhead.
 
 use super::parts::label::try_fit;
-use super::parts::symbols;
 use figure::RunTarget;
 use i18n::tr;
-use machine::{NodeId, Time};
+use machine::Time;
 use scene::layout::Lanes;
 use scene::metrics::text_width;
 use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle, number};
 
 pub use scene::HAIRLINE;
+pub use scene::space_time::draw_arrow_end;
 
 /// The style of one kind of message: its legend symbol, its line and its mark.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -33,70 +33,14 @@ impl MessageStyle {
     }
 }
 
-/// The length above which an arrow gets a head.
-const ARROW_LENGTH_MIN: f32 = 6.0;
-/// The distance between a lost message's cross and its receiver, in lane heights.
-pub(crate) const LOSS_GAP: f32 = 0.36;
-
-/// Draws the end of a message's `line`: a cross if the message is lost, and otherwise an arrowhead.
-pub fn draw_arrow_end(scene: &mut Scene, (from, tip): (Point, Point), line: Style, is_lost: bool) {
-    if is_lost {
-        symbols::lost_at(tip, scene);
-    } else if from.distance(tip) > ARROW_LENGTH_MIN {
-        let style = Style::fill(line.stroke.unwrap_or(Color::Ink)).alpha(line.alpha);
-        scene.arrow_head(from, tip, 3.0 + line.width / 2.0, style);
-    }
-}
-
 /// The style of the playhead.
 pub const PLAYHEAD: Style = Style::stroke(Color::Ink, 1.5).dashed();
 
 /// The id of the legend symbol for a lost message.
 pub const LOST: &str = "lost";
 
-/// The largest number of messages to draw. More would form a grey field, so they are sampled.
-const LINES_MAX: usize = 600;
-
-/// The smallest distances between the ticks of an axis of times and of an axis of steps.
+/// The smallest distance between the ticks of an axis of times.
 const TIME_TICK_SPACING: f32 = 64.0;
-const STEP_TICK_SPACING: f32 = 36.0;
-
-/// The layout of one space-time diagram.
-pub struct SpaceTime {
-    /// The lanes and their time window.
-    pub lanes: Lanes,
-    /// The lane of each process, if it has one.
-    pub lane_of: Vec<Option<usize>>,
-    /// The time of the playhead.
-    pub now: Time,
-    /// The sampling interval: only messages whose id is a multiple of this number are drawn.
-    pub sample_interval: u32,
-    /// True if each second represents one step, so that the axis has no unit.
-    pub steps: bool,
-}
-
-impl SpaceTime {
-    /// Creates the layout. `messages` is the number of messages in the window, which determines the
-    /// sampling interval.
-    pub fn new(lanes: Lanes, lane_of: Vec<Option<usize>>, now: Time, messages: usize) -> Self {
-        let sample_interval = messages.div_ceil(LINES_MAX).max(1) as u32;
-        Self { lanes, lane_of, now, sample_interval, steps: false }
-    }
-
-    /// Returns the point on a process's lane at time `at`, if the process has a lane.
-    pub fn position(&self, node: NodeId, at: Time) -> Option<Point> {
-        let lane = self.lane_of[node.index()]?;
-        Some(Point::new(self.lanes.x(at.as_us()), self.lanes.y(lane)))
-    }
-
-    /// Draws the time axis under the lanes.
-    pub fn draw_axis(&self, scene: &mut Scene, area: Rect) {
-        let lanes = &self.lanes;
-        // The width of slightly less than one step (a second), so that each step can get a tick.
-        let step = lanes.rect.w * 0.99e6 / (lanes.to_us - lanes.from_us).max(1) as f32;
-        draw_axis(scene, lanes, area, self.steps.then_some(step.max(STEP_TICK_SPACING)));
-    }
-}
 
 /// Draws a time axis under `lanes`, with its labels between the sides of `area`. With `step`, the
 /// axis counts steps, which are that many pixels apart, and has no unit.

@@ -23,17 +23,20 @@ pub fn extent(at: Point, text: &str, style: TextStyle) -> Rect {
 
 /// Returns true if `rect` overlaps none of the text in the scene, and no reserved area.
 pub fn is_free(scene: &Scene, rect: Rect) -> bool {
-    if scene.reserved.iter().any(|area| area.overlaps(rect)) {
-        return false;
-    }
-    !scene.items.iter().any(|item| match item {
-        Item::Text { at, text, font, anchor, color } if (at.y - rect.y).abs() < OVERLAP_RANGE => {
-            let style = TextStyle { font: *font, anchor: *anchor, color: *color };
-            let middle = at.offset(0.0, -font.baseline_offset());
-            extent(middle, text, style).inset(-2.0, 0.0).overlaps(rect)
-        }
-        _ => false,
-    })
+    let is_near = |item: &&Item| matches!(item, Item::Text { at, .. } if (at.y - rect.y).abs() < OVERLAP_RANGE);
+    let texts = scene.items.iter().filter(is_near).filter_map(text_area);
+    !scene.reserved.iter().copied().chain(texts).any(|area| area.overlaps(rect))
+}
+
+/// Returns all areas that [`is_free`] avoids, for a search that tries many positions.
+pub(crate) fn taken_areas(scene: &Scene) -> impl Iterator<Item = Rect> {
+    scene.reserved.iter().copied().chain(scene.items.iter().filter_map(text_area))
+}
+
+fn text_area(item: &Item) -> Option<Rect> {
+    let Item::Text { at, ref text, font, anchor, color } = *item else { return None };
+    let middle = at.offset(0.0, -font.baseline_offset());
+    Some(extent(middle, text, TextStyle { font, anchor, color }).inset(-2.0, 0.0))
 }
 
 /// Draws a label that belongs at a point, as `try_fit` does. If no text fits, the scene records

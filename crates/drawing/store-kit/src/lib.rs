@@ -6,7 +6,7 @@
 //! - `setups` has a store for each replication mechanism, and `raft_or_dynamo` a choice of two.
 //! - `replica_row` draws replicas in a row, and `row_traffic` draws the messages around them.
 //! - `cutting` finds the replicas that a drawn loop or line cuts off.
-//! - `history` annotates client histories, and `client_median` summarises their latencies.
+//! - `client_median` summarises the latencies of client histories.
 //! - `request_cues` narrates the clients' requests, and `crash_remarks` the random crashes.
 
 pub mod client_median;
@@ -15,7 +15,6 @@ pub mod crash_lane;
 pub mod crash_remarks;
 pub mod cutting;
 pub mod geography;
-pub mod history;
 pub mod raft_or_dynamo;
 pub mod replica_row;
 pub mod request_cues;

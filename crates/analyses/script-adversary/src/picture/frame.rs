@@ -8,7 +8,7 @@ use crate::replay::Outcome;
 use crate::step::Step;
 use i18n::tr;
 use scene::label::first_fit;
-use scene::{Color, HAIRLINE, Point, Rect, Shape, Style, TEXT, TextStyle, metrics};
+use scene::{Color, Point, Rect, Shape, Style, TEXT, TextStyle, metrics, space_time};
 
 /// The smallest distance between two numbers of the step axis, in pixels.
 const TICK_DISTANCE: f32 = 30.0;
@@ -28,20 +28,16 @@ fn glyph(valency: Valency) -> (Shape, Style, f32) {
 
 impl Picture<'_> {
     pub(super) fn draw_frame(&mut self) {
-        let lanes = self.layout.lanes;
+        let lanes = self.layout.lanes.rect;
         let width = self.layout.step_width.clamp(3.0, 60.0);
         let column = Rect { x: self.layout.x(self.shown) - width / 2.0, w: width, ..lanes };
         self.scene.rect(column, 0.0, Style::fill(Color::Gray).alpha(30));
         for node in self.replay.recording.run.world.nodes() {
-            let (y, letter) = (self.layout.y(node), node_name(node));
-            self.scene.line(Point::new(lanes.x, y), Point::new(lanes.right(), y), HAIRLINE);
-            let center = Point::new(lanes.x / 2.0 - 1.0, y);
-            let half_height = (self.layout.lane_height / 2.0).min(12.0);
-            let outline = Rect::around(center, lanes.x / 2.0 - 4.0, half_height);
-            self.scene.rect(outline, half_height, Style::stroke(Color::Ink, 1.5));
+            let letter = node_name(node);
             let name =
                 if self.layout.is_wide { format!("{letter} ({node})") } else { letter.into() };
-            self.write(center, &[&name], TEXT.bold().middle());
+            let name_box = (node.into(), 3.0, lanes.x - 8.0);
+            space_time::draw_lane(&mut self.scene, &self.layout.lanes, name_box, &name, false);
         }
         self.draw_axes();
         self.draw_phases();
@@ -61,7 +57,7 @@ impl Picture<'_> {
     /// Numbers the steps, and gives the time after each wait that has room.
     fn draw_axes(&mut self) {
         let (steps, style) = (&self.replay.recording.run.steps, TEXT.muted());
-        let y = self.layout.lanes.bottom() + ROW / 2.0 + 1.0;
+        let y = self.layout.lanes.rect.bottom() + ROW / 2.0 + 1.0;
         self.write(Point::new(0.0, y), &[tr!("Step")], style);
         let is_apart =
             |interval: &usize| *interval as f32 * self.layout.step_width >= TICK_DISTANCE;
@@ -88,7 +84,7 @@ impl Picture<'_> {
 
     /// Marks the repeating part, the moment of calm and the start of the final reads.
     fn draw_phases(&mut self) {
-        let (recording, lanes) = (&self.replay.recording, self.layout.lanes);
+        let (recording, lanes) = (&self.replay.recording, self.layout.lanes.rect);
         if let Some(first) = self.replay.repeats_from() {
             let (long, short) = match &self.replay.outcome {
                 Outcome::Stalled { evidence, .. } => (
@@ -117,7 +113,7 @@ impl Picture<'_> {
     }
 
     fn draw_bracket(&mut self, (first, last): (usize, usize), texts: &[&str], color: Color) {
-        let y = self.layout.lanes.y - 1.0;
+        let y = self.layout.lanes.rect.y - 1.0;
         let [from, to] = [first, last + 1].map(|step| Point::new(self.layout.left(step), y));
         let corners = [from.offset(0.0, 5.0), from, to, to.offset(0.0, 5.0)];
         self.scene.path().polyline(corners).draw(Style::stroke(color, 2.0));

@@ -3,6 +3,7 @@
 use crate::replay::Replay;
 use crate::step::{Origin, Step};
 use crate::world::World;
+use scene::layout::Lanes;
 use scene::{Point, Rect};
 
 /// The height of a row of text above or below the lanes.
@@ -19,9 +20,8 @@ const SLOTS_SHARE: f32 = 0.55;
 
 /// The geometry of a run's picture.
 pub struct Layout {
-    /// The area of the lanes, including the pending events of a played run.
-    pub lanes: Rect,
-    pub lane_height: f32,
+    /// The lanes, including the pending events of a played run. Steps take the place of times.
+    pub lanes: Lanes,
     pub step_width: f32,
     pub is_wide: bool,
     /// True if a row below the steps shows the milliseconds.
@@ -40,24 +40,23 @@ impl Layout {
         let top = ROW + 2.0 + if has_valency { VALENCY_HEIGHT } else { 0.0 };
         let bottom = 2.0 + if has_clock { 2.0 * ROW } else { ROW };
         let (width, height) = (width - left - MARGIN_RIGHT, height - top - bottom);
-        let lanes = Rect::new(left, top, width.max(SLOT), height.max(SLOT));
-        let lane_height = lanes.h / f32::from(world.model.nodes);
-        let mut layout =
-            Self { lanes, lane_height, step_width: 0.0, is_wide, has_clock, slots: Vec::new() };
+        let rect = Rect::new(left, top, width.max(SLOT), height.max(SLOT));
+        let lanes = Lanes { rect, count: world.model.nodes.into(), from_us: 0, to_us: 0 };
+        let mut layout = Self { lanes, step_width: 0.0, is_wide, has_clock, slots: Vec::new() };
         let slots_width = if replay.is_played() { layout.place_pending(world) } else { 0.0 };
-        layout.step_width = (lanes.w - slots_width) / (steps.len() + 1) as f32;
+        layout.step_width = (rect.w - slots_width) / (steps.len() + 1) as f32;
         layout
     }
 
     /// Puts the pending events into columns at the end of their receivers' lanes. Returns the width
     /// that they take.
     fn place_pending(&mut self, world: &World) -> f32 {
-        let rows_max = ((self.lane_height / SLOT) as usize).max(1);
+        let rows_max = ((self.lanes.height() / SLOT) as usize).max(1);
         let inbox = |node: u8| world.pending.iter().filter(move |it| it.event.to == node);
         let fullest = world.nodes().map(|node| inbox(node).count()).max().unwrap_or(0);
         let columns = fullest.div_ceil(rows_max).max(1) as f32;
-        let pitch = SLOT.min(self.lanes.w * SLOTS_SHARE / columns);
-        let left = self.lanes.right() - columns * pitch;
+        let pitch = SLOT.min(self.lanes.rect.w * SLOTS_SHARE / columns);
+        let left = self.lanes.rect.right() - columns * pitch;
         for node in world.nodes() {
             let rows = inbox(node).count().min(rows_max);
             for (index, pending) in inbox(node).enumerate() {
@@ -71,29 +70,25 @@ impl Layout {
 
     /// Returns the middle of a step's column.
     pub fn x(&self, step: usize) -> f32 {
-        self.lanes.x + (step as f32 + 0.5) * self.step_width
+        self.lanes.rect.x + (step as f32 + 0.5) * self.step_width
     }
 
     /// Returns the left edge of a step's column.
     pub fn left(&self, step: usize) -> f32 {
-        self.lanes.x + step as f32 * self.step_width
+        self.lanes.rect.x + step as f32 * self.step_width
     }
 
     pub fn y(&self, node: u8) -> f32 {
-        self.lanes.y + (f32::from(node) + 0.5) * self.lane_height
+        self.lanes.y(node.into())
     }
 
     pub fn point(&self, node: u8, step: usize) -> Point {
         Point::new(self.x(step), self.y(node))
     }
 
-    /// Returns half the height of a request's box.
-    pub fn half_band(&self) -> f32 {
-        (self.lane_height / 4.0).min(9.5)
-    }
-
     /// Returns the area in which labels may lie.
     pub fn label_area(&self) -> Rect {
-        Rect { x: self.lanes.x - 4.0, w: self.lanes.w + 3.0 + MARGIN_RIGHT, ..self.lanes }
+        let rect = self.lanes.rect;
+        Rect { x: rect.x - 4.0, w: rect.w + 3.0 + MARGIN_RIGHT, ..rect }
     }
 }

@@ -3,6 +3,7 @@
 use crate::{cast, lanes};
 use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
+use scene::space_time::draw_loss;
 use scene::{Color, Point, Rect, Scene, Shape, Style};
 
 /// The centre of a legend sample.
@@ -69,18 +70,13 @@ pub fn check_or_cross(scene: &mut Scene, at: Point, kept: bool) {
     if kept {
         scene.mark(at, Shape::Check, 4.5, Style::stroke(Color::Green, 2.0));
     } else {
-        lost_at(at, scene);
+        draw_loss(scene, at);
     }
 }
 
 /// Draws a lost message.
 pub fn lost(scene: &mut Scene) {
-    lost_at(MIDDLE, scene);
-}
-
-/// Draws a lost message at the point `at`.
-pub fn lost_at(at: Point, scene: &mut Scene) {
-    scene.mark(at, Shape::Cross, 4.0, Style::stroke(Color::Red, 2.0));
+    draw_loss(scene, MIDDLE);
 }
 
 /// Draws a transition of a state diagram.

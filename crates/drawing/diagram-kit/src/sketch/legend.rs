@@ -7,11 +7,11 @@ use super::links::draw_barrier;
 use super::notes::draw_box;
 use super::sequence::styles;
 use crate::cast;
-use crate::lanes::{HAIRLINE, draw_arrow_end};
 use figure::LegendSymbol;
 use figure::sketch::{Fill, Status, Value};
 use i18n::tr;
-use scene::{Color, Point, Rect, Scene, Shape, Style};
+use scene::space_time::{Event, draw_arrow_end};
+use scene::{Color, HAIRLINE, Point, Rect, Scene, Style};
 
 const LEFT: Point = Point { x: 2.0, y: 9.0 };
 const CENTER: Point = Point { x: 15.0, y: 9.0 };
@@ -48,7 +48,7 @@ pub const SYMBOLS: [LegendSymbol; 24] = [
         bar(it, Style::fill(Color::Red));
     }),
     symbol(tr!(const "Request without an answer"), |it| bar(it, styles::PENDING)),
-    symbol(CRASH, |it| it.mark(CENTER, Shape::Cross, 6.0, styles::CRASH)),
+    symbol(CRASH, |it| _ = Event::Crash.draw(it, CENTER)),
     symbol(tr!(const "Node that is down"), |it| it.line(LEFT, RIGHT, HAIRLINE.dashed())),
     symbol(tr!(const "Paused node"), |it| it.line(LEFT, RIGHT, styles::PAUSED)),
     symbol(PARTITION, |it| styles::draw_cut(it, Rect::around(CENTER, 12.0, 4.0))),

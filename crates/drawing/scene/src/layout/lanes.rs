@@ -47,14 +47,6 @@ impl Lanes {
         (f64::from(self.rect.x) + share * f64::from(self.rect.w)) as f32
     }
 
-    /// Returns the time at `x`, clamped to the window.
-    #[must_use]
-    pub fn time_at(&self, x: f32) -> u64 {
-        let share = f64::from(x - self.rect.x) / f64::from(self.rect.w.max(1.0));
-        let at_us = self.from_us as f64 + share * self.span_us();
-        (at_us.round() as u64).clamp(self.from_us, self.to_us.max(self.from_us))
-    }
-
     /// Returns the lane at height `y`, if there is one.
     #[must_use]
     pub fn lane_at(&self, y: f32) -> Option<usize> {
@@ -160,15 +152,15 @@ mod tests {
 
     proptest! {
         #[test]
-        fn time_maps_to_x_monotonically_and_round_trips(from in 0_u64..100_000_000, span in 1_000_u64..100_000_000, a in 0.0_f64..1.0, b in 0.0_f64..1.0) {
+        fn time_maps_to_x_monotonically_and_to_scale(from in 0_u64..100_000_000, span in 1_000_u64..100_000_000, a in 0.0_f64..1.0, b in 0.0_f64..1.0) {
             let lanes = Lanes { rect: RECT, count: 3, from_us: from, to_us: from + span };
             let [a, b] = [a, b].map(|share| from + (share * span as f64) as u64);
             if a <= b {
                 prop_assert!(lanes.x(a) <= lanes.x(b));
             }
-            // Allow half a pixel, because an f32 coordinate is exact only to a few thousandths.
-            let pixel = span / 400 + 1;
-            prop_assert!(lanes.time_at(lanes.x(a)).abs_diff(a) <= pixel / 2 + 1);
+            // An f32 coordinate is exact only to a few thousandths.
+            let share = (a - from) as f32 / span as f32;
+            prop_assert!((lanes.x(a) - RECT.x - share * RECT.w).abs() < 0.01);
             prop_assert!(lanes.x(a) >= RECT.x && lanes.x(a) <= RECT.right());
         }
 

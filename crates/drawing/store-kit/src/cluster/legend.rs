@@ -2,7 +2,6 @@
 
 use super::draw::{self, message_style};
 use super::store::MessageKind;
-use crate::history;
 use diagram_kit::cast;
 use diagram_kit::lanes::HAIRLINE;
 use diagram_kit::network::one_way_link;
@@ -76,7 +75,7 @@ pub const LEGEND: &[LegendSymbol] = &[
         bar(scene, tr!("abbreviated read" => "r"), SUCCEEDED);
     }),
     symbol("point", tr!(const "possible linearization point"), |scene| {
-        history::draw_linearization_point(scene, MIDDLE.x, Rect::around(MIDDLE, 5.0, 3.0));
+        scene::history::draw_linearization_point(scene, MIDDLE.x, Rect::around(MIDDLE, 5.0, 3.0));
     }),
     symbol("open", tr!(const "waiting for an answer"), |scene| bar(scene, "", SUCCEEDED.dashed())),
     symbol("refused", tr!(const "refused"), |scene| {

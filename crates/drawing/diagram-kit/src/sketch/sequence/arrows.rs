@@ -7,9 +7,9 @@ use super::barriers::Barrier;
 use super::labels::{Label, Line, Placer, Subject};
 use super::panel::Builder;
 use super::styles;
-use crate::lanes::LOSS_GAP;
 use figure::sketch::{Ending, Fill, Message};
 use i18n::tr;
+use scene::space_time::LOSS_GAP;
 use scene::{Color, Point, Rect, Style, TEXT};
 
 /// The distance between a cross and the barrier or the crashed node's lane that stops its message.
@@ -64,12 +64,11 @@ impl Builder<'_> {
             let end = match message.ending {
                 Ending::Delivered | Ending::Ignored => goal,
                 Ending::Undeliverable => short_by(CROSS_GAP),
-                Ending::Lost => self.stopping_barrier(message, barriers).map_or(waiting, |y| {
+                Ending::Lost(_) => self.stopping_barrier(message, barriers).map_or(waiting, |y| {
                     y - CROSS_GAP.min(self.grid.pitch / 6.0).copysign(goal - start)
                 }),
             };
-            let passing =
-                if message.ending == Ending::Lost { start.midpoint(end) } else { waiting };
+            let passing = if message.ending.is_lost() { start.midpoint(end) } else { waiting };
             let from = sent.map_or(Point::new(0.0, passing), |x| Point::new(x, start));
             let to = ended.map_or(Point::new(self.length, passing), |x| Point::new(x, end));
             let style = self.arrow_style(message);

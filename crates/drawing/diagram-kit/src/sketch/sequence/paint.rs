@@ -6,7 +6,6 @@ use super::labels::{LINE_HEIGHT, Label, Line, inside};
 use super::panel::{BAR, Panel};
 use super::run_lanes::{Change, Place, RunLanes, Symbol};
 use super::styles;
-use crate::lanes::{HAIRLINE, draw_arrow_end};
 use crate::sketch::actors::draw_disc;
 use crate::sketch::notes;
 use crate::target::{ClusterTarget, SketchTarget};
@@ -14,7 +13,8 @@ use figure::sketch::{Ending, Fill, Sketch, Status};
 use i18n::tr;
 use machine::Time;
 use scene::metrics::wrap;
-use scene::{Color, Hit, Point, Rect, Scene, Shape, Style};
+use scene::space_time::{Event, draw_arrow_end};
+use scene::{Color, HAIRLINE, Hit, Point, Rect, Scene, Style};
 
 /// The length of one stroke of a zigzag along its line, and its distance from that line.
 const TOOTH: (f32, f32) = (7.0, 3.0);
@@ -193,7 +193,7 @@ impl Painter<'_> {
         let has_ended = arrow.ends && share >= 1.0;
         let (start, tip) = (self.point(from), self.point(tip));
         if has_ended || !is_covered {
-            let is_lost = matches!(message.ending, Ending::Lost | Ending::Undeliverable);
+            let is_lost = matches!(message.ending, Ending::Lost(_) | Ending::Undeliverable);
             draw_arrow_end(scene, (start, tip), arrow.style, is_lost && has_ended);
         }
         let middle = Rect::around(start.lerp(tip, 0.5), 3.0, 3.0);
@@ -237,7 +237,7 @@ impl Painter<'_> {
         }
         match &change.symbol {
             Symbol::Dot => scene.circle(center, rect.w / 2.0, Style::fill(Color::Ink)),
-            Symbol::Crash => scene.mark(center, Shape::Cross, 6.0, styles::CRASH),
+            Symbol::Crash => _ = Event::Crash.draw(scene, center),
             Symbol::Cut => {
                 styles::draw_cut(scene, rect);
                 scene.add_hit(Hit::pointer_only(

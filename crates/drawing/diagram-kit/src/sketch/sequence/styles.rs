@@ -4,8 +4,6 @@ use scene::{Color, Point, Rect, Scene, Style};
 
 /// The zigzag of a wall or of a cut link.
 pub const CUT: Style = Style::stroke(Color::Red, 2.0);
-/// The cross of a crash.
-pub const CRASH: Style = Style::stroke(Color::Red, 3.0);
 /// The lane of a paused node.
 pub const PAUSED: Style = Style::stroke(Color::Red, 3.0).dotted();
 /// The band behind an observer's lane.

@@ -4,12 +4,12 @@
 //! Each process has a horizontal *lane*. A *band* is a labelled period on a lane: a server's role,
 //! an outage, or a client's request. Routine messages, such as heartbeats, are only counted.
 
-use super::strip::bar_symbol;
+use super::strip::{bar_symbol, shade_partitions};
 use super::{ViewInput, message_style};
 use crate::cluster::record::{EventKind, StoreEvent};
 use crate::cluster::{MessageKind, text};
-use diagram_kit::lanes::{self, SpaceTime};
-use diagram_kit::lanes_view::{Band, LanesView, Message, TEXT};
+use diagram_kit::lanes;
+use diagram_kit::lanes_view::{Band, LanesView, Message};
 use diagram_kit::parts::label::try_fit;
 use diagram_kit::parts::text::{name, replica};
 use diagram_kit::target::ClusterTarget;
@@ -18,7 +18,8 @@ use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::Outcome;
 use scene::layout::Lanes;
-use scene::{Color, Hit, Point, Rect, Scene, Style};
+use scene::space_time::{self, OUTAGE, Rank};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TEXT};
 
 /// With more processes, clients have no lanes of their own.
 const LANES_MAX: usize = 16;
@@ -56,24 +57,23 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     let (routine, shown): (Vec<_>, Vec<_>) = visible.partition(|(_, is_routine)| *is_routine);
     let messages: Vec<Message> = shown.into_iter().map(|(message, _)| message).collect();
     let lanes = Lanes { rect, count: order.len(), from_us: from.as_us(), to_us: to.as_us() };
-    let plot = SpaceTime::new(lanes, lane_of, snapshot.at, messages.len());
     let mut bands = role_bands(input, from);
     bands.append(&mut request_bands(input, (from, to)));
-    let drawing = LanesView { plot, messages, bands };
+    let drawing = LanesView { lanes, lane_of, now: snapshot.at, messages, bands };
 
     draw_partitions(input, &lanes, scene);
-    drawing.plot.draw_axis(scene, area);
+    lanes::draw_axis(scene, &lanes, area, None);
     lanes::limit_axis(scene, input.messages_since);
     for (lane, &node) in order.iter().enumerate() {
         let is_client = node.index() >= snapshot.servers;
         let name = if is_client { text::client(input.names, node) } else { input.names.name(node) };
-        let bounds =
-            drawing.draw_lane(scene, (lane, area.x + NAME_INDENT, NAME_WIDTH), &name, is_client);
+        let name_box = (lane, area.x + NAME_INDENT, NAME_WIDTH);
+        let bounds = space_time::draw_lane(scene, &lanes, name_box, &name, is_client);
         let (label, symbol) = if is_client { (name, "client") } else { (replica(node), "replica") };
         let target = super::target(input.names, node);
         scene.add_hit(Hit::pointer_only(target, label, bounds).symbol(symbol));
     }
-    drawing.draw_arrows_and_bands(scene);
+    let arrows = drawing.draw_arrows_and_bands(scene);
     drawing.draw_omissions(scene, routine.len());
     // A repair follows the messages of its read closely, so their labels would leave it no room.
     let comes_first = |message: &Message| {
@@ -82,21 +82,17 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
             && message.style == message_style(MessageKind::Append)
     };
     // The band of a client's request already describes its two messages, but not a cache's part.
-    let label = |message: &Message, is_first: bool| {
+    arrows.draw_labels(scene, Vec::new(), &|message| {
         let (sender, receiver) = message.ends;
-        let is_between_servers =
-            sender.index() < snapshot.servers && receiver.index() < snapshot.servers;
-        let is_due = is_between_servers && comes_first(message) == is_first;
-        if is_due {
-            (input.label)(message.id)
-        } else if is_first && input.cache_hit_time(receiver, message.sent) == Some(message.sent) {
-            tr!("from the cache").to_owned()
+        if sender.index() < snapshot.servers && receiver.index() < snapshot.servers {
+            let rank = if comes_first(message) { Rank::Preferred } else { Rank::Minor };
+            (rank, (input.label)(message.id))
+        } else if input.cache_hit_time(receiver, message.sent) == Some(message.sent) {
+            (Rank::Preferred, tr!("from the cache").to_owned())
         } else {
-            String::new()
+            (Rank::Minor, String::new())
         }
-    };
-    let occupied = drawing.draw_labels(scene, Vec::new(), &|message| label(message, true));
-    drawing.draw_labels(scene, occupied, &|message| label(message, false));
+    });
 }
 
 /// Returns the process of each lane. Clients are above or below the replicas, whichever is closer
@@ -119,11 +115,9 @@ fn lane_order(input: &ViewInput<'_>, is_print: bool) -> Vec<NodeId> {
 /// a heartbeat, gossip, or the acknowledgement of a heartbeat.
 fn messages(input: &ViewInput<'_>) -> Vec<(Message, bool)> {
     let snapshot = input.snapshot;
-    let ended = snapshot.ended_messages.iter();
-    let ended = ended.map(|it| (it.id, it.ends, it.sent, it.ended, it.lost, it.kind));
-    let in_flight = snapshot.in_flight.iter();
-    let in_flight = in_flight.map(|it| (it.id, it.ends, it.sent, it.due, it.will_be_lost, it.kind));
-    let all = ended.chain(in_flight).map(|(id, ends, sent, until, lost, kind)| {
+    let all = snapshot.ended_messages.iter().chain(&snapshot.in_flight).map(|it| {
+        let (id, ends, sent, kind) = (it.id, it.ends, it.sent, it.kind);
+        let (until, lost) = (it.ended, it.loss.is_some());
         let is_routine = snapshot.is_routine(kind, ends, sent);
         (Message { id, ends, sent, until, lost, style: message_style(kind) }, is_routine)
     });
@@ -176,6 +170,10 @@ fn role_bands(input: &ViewInput<'_>, from: Time) -> Vec<Band> {
             EventKind::Noted(StoreEvent::SteppedDown)
             | EventKind::Noted(StoreEvent::Deposed(..))
             | EventKind::Restarted(_) => None,
+            // A candidate that starts a pre-vote has given its election up.
+            EventKind::Noted(StoreEvent::Notable(it)) if it.kind == figure::CueKind::PreVote => {
+                None
+            }
             _ => continue,
         };
         // Close this process's band, and the bands of the candidates that the event defeats.
@@ -224,7 +222,7 @@ fn role_band(input: &ViewInput<'_>, node: NodeId, span: (Time, Time), role: &Eve
             ("candidate", long, tr!("candidate"), Style::stroke(Color::Orange, 1.25))
         }
         EventKind::Paused => ("paused", None, tr!("paused"), Style::stroke(Color::Gray, 1.25)),
-        _ => ("crashed", None, tr!("crashed"), Style::stroke(Color::Gray, 1.25).dashed()),
+        _ => ("crashed", None, tr!("crashed"), OUTAGE),
     };
     let texts = long.into_iter().chain([short.to_owned()]).collect();
     let label = text::describe_event(input.names, node, role);
@@ -255,16 +253,9 @@ fn request_bands(input: &ViewInput<'_>, (from, to): (Time, Time)) -> Vec<Band> {
 
 /// Shades each period of partition, and names the replicas that it cuts off.
 fn draw_partitions(input: &ViewInput<'_>, lanes: &Lanes, scene: &mut Scene) {
-    let (changes, now, rect) = (&input.record.connectivity_changes, input.snapshot.at, lanes.rect);
-    for (index, change) in changes.iter().enumerate().filter(|(_, change)| change.is_partitioned) {
-        let end = changes.get(index + 1).map_or(now, |next| next.at.min(now));
-        let left = lanes.x(change.at.as_us()).max(rect.x);
-        let right = lanes.x(end.as_us()).min(rect.right());
-        if left >= right {
-            continue;
-        }
-        let shade = Rect { x: left, w: right - left, ..rect };
-        scene.rect(shade, 0.0, Style::fill(Color::Red).alpha(14));
+    let rect = lanes.rect;
+    for (change, hit) in shade_partitions(input, lanes, rect, scene) {
+        let shade = hit.rect;
         // The first component is the largest. All others count as cut off from it.
         let cut_off = change.components.iter().skip(1).flat_map(|side| side.iter());
         let names: Vec<String> = cut_off.map(|node| name(input.names, node)).collect();
@@ -273,10 +264,8 @@ fn draw_partitions(input: &ViewInput<'_>, lanes: &Lanes, scene: &mut Scene) {
             _ => String::new(),
         };
         let above = Rect::new(rect.x, rect.y - LABEL_HEIGHT, rect.w, LABEL_HEIGHT);
-        let (at, style) = (Point::new(left + 2.0, rect.y - 9.0), TEXT.bold().color(Color::Red));
+        let (at, style) = (Point::new(shade.x + 2.0, rect.y - 9.0), TEXT.bold().color(Color::Red));
         let bounds = try_fit(scene, above, at, &[&long, tr!("partition")], style);
-        let label = tr!("The network is partitioned during this period.");
-        let bounds = bounds.unwrap_or(Rect { h: 3.0, ..shade });
-        scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, bounds).symbol("cut"));
+        scene.add_hit(Hit { rect: bounds.unwrap_or(Rect { h: 3.0, ..shade }), ..hit });
     }
 }

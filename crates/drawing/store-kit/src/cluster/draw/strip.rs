@@ -9,18 +9,21 @@
 use super::ViewInput;
 use crate::cluster::analysis::ClientOperation;
 use crate::cluster::client_box::operation_color;
+use crate::cluster::record::Connectivity;
 use crate::cluster::{NEVER_WRITTEN, text};
-use crate::history::{draw_linearization_point, order_line};
-use diagram_kit::lanes::{HAIRLINE, playhead};
-use diagram_kit::parts::label::{extent, is_free, try_fit};
+use diagram_kit::bars;
+use diagram_kit::lanes::playhead;
+use diagram_kit::parts::label::try_fit;
 use diagram_kit::target::{ClusterTarget, HistoryTarget};
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome};
+use scene::history::{self, BOX_PADDING, Bar, LABEL_GAP, Painter};
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, metrics, number};
+use scene::space_time::PARTITION;
+use scene::{Color, Dash, Hit, Point, Rect, Scene, TEXT, metrics, number};
 
 /// The heights of the space above the lanes, of the row that replaces it if the lanes are too full
 /// for annotations, and of the axis below them.
@@ -31,10 +34,9 @@ const AXIS_HEIGHT: f32 = 18.0;
 /// The width that the default window allows for one operation with its label.
 const OPERATION_WIDTH: f32 = 150.0;
 
-/// The height of a box as a share of its lane, its largest height, and its label's padding.
+/// The height of a box as a share of its lane, and its largest height.
 const BOX_HEIGHT_SHARE: f32 = 0.76;
 const BOX_HEIGHT_MAX: f32 = 28.0;
-const BOX_PADDING: f32 = 8.0;
 
 /// The height and the smallest width of a slim bar.
 const SLIM_SIZE: f32 = 10.0;
@@ -43,14 +45,11 @@ const SLIM_SIZE: f32 = 10.0;
 /// labels are beside the bars.
 const TALL_LANE: f32 = 28.0;
 
-/// The distance from a bar to a label beside it, and from a lane's line to a label above it.
-const LABEL_GAP: f32 = 5.0;
+/// The distance from a lane's line to a label above it.
 const LABEL_RISE: f32 = 14.0;
 
 /// The largest number of operations that are drawn.
 const BARS_MAX: usize = 300;
-
-const SMALL: TextStyle = TextStyle::new(13.0);
 
 /// Returns the height that the strip needs for `clients` clients in a picture `total` pixels high.
 pub fn height(clients: usize, total: f32) -> f32 {
@@ -61,26 +60,23 @@ pub fn height(clients: usize, total: f32) -> f32 {
 
 struct Strip<'a> {
     input: &'a ViewInput<'a>,
-    area: Rect,
+    painter: Painter,
     lanes: Lanes,
     /// True if the run has more operations than the strip can show at once.
     is_full: bool,
     /// The visible operations, in the order of their invocation.
-    bars: Vec<Bar>,
-    /// The bars and the arrow, which no label may cover.
-    obstacles: Vec<Rect>,
+    requests: Vec<Request>,
 }
 
 /// An operation, placed in its lane.
-struct Bar {
+struct Request {
     /// The index of the operation.
     index: usize,
-    rect: Rect,
+    bar: Bar,
     /// The wordings of the label, longest first.
     labels: [String; 3],
     /// The wording that fits into the bar, which is slim if there is none.
     inner_label: Option<usize>,
-    color: Color,
     is_witness: bool,
 }
 
@@ -106,10 +102,29 @@ pub fn bar_symbol(op: Op, outcome: Option<Outcome>, witness: bool) -> &'static s
     }
 }
 
+/// Shades each visible period of partition in `row`. Returns its connectivity and its hit region.
+pub fn shade_partitions<'a>(
+    input: &ViewInput<'a>,
+    lanes: &Lanes,
+    row: Rect,
+    scene: &mut Scene,
+) -> Vec<(&'a Connectivity, Hit)> {
+    let (changes, now) = (&input.record.connectivity_changes, input.snapshot.at);
+    let partitions = changes.iter().enumerate().filter(|(_, change)| change.is_partitioned);
+    let shaded = partitions.filter_map(|(index, change)| {
+        let end = changes.get(index + 1).map_or(now, |next| next.at.min(now));
+        let shade = bars::span(lanes, row, change.at, end)?;
+        scene.rect(shade, 0.0, PARTITION);
+        let label = tr!("The network is partitioned during this period.");
+        Some((change, Hit::pointer_only(ClusterTarget::Partition, label, shade).symbol("cut")))
+    });
+    shaded.collect()
+}
+
 fn draw_strip<'a>(input: &'a ViewInput<'a>, area: Rect, scene: &mut Scene) -> Strip<'a> {
     let snapshot = input.snapshot;
     let count = snapshot.nodes.len() - snapshot.servers;
-    let names_width = metrics::text_width(&tr!("Client {number}", number = 10), SMALL.font) + 4.0;
+    let names_width = metrics::text_width(&tr!("Client {number}", number = 10), TEXT.font) + 4.0;
     let (_, right) = area.split_left(names_width);
     let capacity = (right.w / OPERATION_WIDTH).max(2.0) as usize * count.min(3);
     let is_full = input.analysis.operations().len() > capacity;
@@ -117,39 +132,43 @@ fn draw_strip<'a>(input: &'a ViewInput<'a>, area: Rect, scene: &mut Scene) -> St
     let [_, rect, _] = right.rows([Fixed(top_height), Share(1.0), Fixed(AXIS_HEIGHT)], 0.0);
     let (from, to) = window(input, capacity, area.is_narrow());
     let lanes = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
-    let mut strip = Strip { input, area, lanes, is_full, bars: Vec::new(), obstacles: Vec::new() };
-    let band = strip.draw_partitions(scene);
+    let painter = Painter { area, obstacles: Vec::new() };
+    let mut strip = Strip { input, painter, lanes, is_full, requests: Vec::new() };
+    let shaded = Rect { y: rect.y - MARGIN_HEIGHT, h: rect.h + MARGIN_HEIGHT, ..rect };
+    let partitions = shade_partitions(input, &lanes, shaded, scene);
+    let band = partitions.last().map(|(_, hit)| hit.rect);
+    scene.hits.extend(partitions.into_iter().map(|(_, hit)| hit));
     strip.draw_lanes(scene);
     if (from..=to).contains(&snapshot.at) {
         playhead(scene, &lanes, snapshot.at);
-        let top = rect.y - MARGIN_HEIGHT;
-        strip.obstacles.push(Rect::new(strip.x(snapshot.at), top, 1.0, rect.bottom() - top));
+        strip.painter.obstacles.push(Rect { x: strip.x(snapshot.at), w: 1.0, ..shaded });
     }
     let violation = input.analysis.violation_at(snapshot.at);
     let pair = violation.and_then(|violation| violation.ordered_pair(input.analysis.operations()));
-    strip.bars = strip.place_bars(violation.map_or(&[], |violation| &violation.ops), pair);
-    strip.obstacles.extend(strip.bars.iter().map(|bar| bar.rect));
-    let arrow = pair.and_then(|pair| Some((pair, strip.draw_arrow(scene, pair)?)));
-    strip.bars.iter().for_each(|bar| strip.draw_body(scene, bar));
+    strip.requests = strip.place_bars(violation.map_or(&[], |violation| &violation.ops), pair);
+    let bars: Vec<Rect> = strip.requests.iter().map(|it| it.bar.rect).collect();
+    strip.painter.obstacles.extend(&bars);
+    let arrow = pair.and_then(|pair @ (earlier, later)| {
+        let rect_of = |index| Some(strip.requests.iter().find(|it| it.index == index)?.bar.rect);
+        let ends = (rect_of(earlier)?, rect_of(later)?);
+        Some((pair, strip.painter.draw_order(scene, ends, &bars)))
+    });
+    strip.requests.iter().for_each(|request| strip.draw_body(scene, request));
     // The ends of the arrow get their labels first, then the arrow, and then the other operations.
     let is_joined =
-        |bar: &&Bar| pair.is_some_and(|pair| <[usize; 2]>::from(pair).contains(&bar.index));
-    let (joined, others): (Vec<&Bar>, Vec<&Bar>) = strip.bars.iter().partition(is_joined);
-    joined.into_iter().for_each(|bar| strip.label_bar(scene, bar, true));
+        |it: &&Request| pair.is_some_and(|pair| <[usize; 2]>::from(pair).contains(&it.index));
+    let (joined, others): (Vec<_>, Vec<_>) = strip.requests.iter().partition(is_joined);
+    joined.into_iter().for_each(|request| strip.label_bar(scene, request, true));
     if let Some((pair, corners)) = arrow {
         strip.annotate_arrow(scene, pair, corners);
     }
-    others.into_iter().for_each(|bar| strip.label_bar(scene, bar, false));
+    others.into_iter().for_each(|request| strip.label_bar(scene, request, false));
     if let Some(band) = band {
         let above_last_lane = lanes.y(count.saturating_sub(1)) - LABEL_RISE + 3.0;
         let y = if is_full { area.y + NOTE_HEIGHT / 2.0 } else { above_last_lane };
-        let position = (Point::new(band.x + LABEL_GAP, y), SMALL.muted());
-        strip.draw_label(
-            scene,
-            &[tr!("during the partition"), tr!("partition")],
-            &[position],
-            &strip.obstacles,
-        );
+        let position = (Point::new(band.x + LABEL_GAP, y), TEXT.muted());
+        let texts = [tr!("during the partition"), tr!("partition")];
+        strip.painter.draw_label(scene, &texts, &[position]);
     }
     strip
 }
@@ -214,7 +233,7 @@ impl Strip<'_> {
     }
 
     /// Places the visible operations. `pair` has the two that the arrow joins.
-    fn place_bars(&self, witness: &[u32], pair: Option<(usize, usize)>) -> Vec<Bar> {
+    fn place_bars(&self, witness: &[u32], pair: Option<(usize, usize)>) -> Vec<Request> {
         let (operations, now) = (self.input.analysis.operations(), self.input.snapshot.at);
         let (from, to) = (Time::us(self.lanes.from_us), Time::us(self.lanes.to_us).min(now));
         let begun = &operations[..operations.partition_point(|op| op.invoked <= to)];
@@ -228,7 +247,7 @@ impl Strip<'_> {
             let [label, ..] = plain_labels(op, Time::MAX);
             let width = self.x(op.ended.unwrap_or(op.invoked)) - self.x(op.invoked);
             !op.answered_by(Time::MAX)
-                || metrics::text_width(&label, SMALL.font) + BOX_PADDING <= width
+                || metrics::text_width(&label, TEXT.font) + BOX_PADDING <= width
         };
         let has_boxes = self.is_full || operations.iter().all(has_long_box);
         let place = |(count, (index, op)): (usize, (usize, &ClientOperation))| {
@@ -237,27 +256,29 @@ impl Strip<'_> {
                 return None;
             }
             let is_violating = pair.map_or(is_witness, |(_, later)| later == index);
-            let color =
-                if is_violating { Color::Red } else { operation_color(op, self.input.newest, now) };
+            let color = match operation_color(op, self.input.newest, now) {
+                _ if is_violating => Color::Red,
+                Color::Ink => Color::Gray,
+                color => color,
+            };
+            let dash = if op.ended_by(now).is_some() { Dash::Solid } else { Dash::Dashed };
             let [long, _, word] = text::operation_labels(op, now);
             let [plain, short, _] = plain_labels(op, now);
             let is_empty = matches!(op.outcome, Some(Outcome::Read(NEVER_WRITTEN, _)));
             let labels = [long, plain, if is_empty && op.answered_by(now) { word } else { short }];
             let left = self.x(op.invoked);
             let width = self.x(op.ended.map_or(now, |at| at.min(now))) - left;
-            let font = label_style(color).font;
-            let fits = |text: &String| metrics::text_width(text, font) + BOX_PADDING <= width;
-            let wordings = &labels[..if self.is_full { 3 } else { 2 }];
-            let inner_label =
-                wordings.iter().position(fits).filter(|_| has_boxes && box_height > font.size);
-            let height = if inner_label.is_some() { box_height } else { SLIM_SIZE.min(box_height) };
             let y = self.lanes.y(op.id.client.index() - self.input.snapshot.servers);
+            let mut bar = Bar { rect: Rect::new(left, y, width, 0.0), color, dash };
+            let wordings = &labels[..if self.is_full { 3 } else { 2 }];
+            let inner_label = wordings.iter().position(|text| bar.fits(text));
+            let inner_label = inner_label.filter(|_| has_boxes && box_height > TEXT.font.size);
+            let height = if inner_label.is_some() { box_height } else { SLIM_SIZE.min(box_height) };
             // A short request is widened to a dot around its time, which must stay in the picture.
             let growth = (height.min(SLIM_SIZE) - width).max(0.0);
-            let (left, width) = (left - growth / 2.0, width + growth);
-            let rect =
-                Rect::new(left.min(self.area.right() - width), y - height / 2.0, width, height);
-            Some(Bar { index, rect, labels, inner_label, color, is_witness })
+            bar.rect = bar.rect.inset(-growth / 2.0, -height / 2.0);
+            bar.rect.x = bar.rect.x.min(self.painter.area.right() - bar.rect.w);
+            Some(Request { index, bar, labels, inner_label, is_witness })
         };
         visible.enumerate().filter_map(place).collect()
     }
@@ -267,63 +288,15 @@ impl Strip<'_> {
         for lane in 0..self.lanes.count {
             let y = self.lanes.y(lane);
             let name = text::client(self.input.names, NodeId((servers + lane) as u8));
-            // Among very many clients, only some lanes have room for a name.
-            try_fit(scene, self.area, Point::new(self.area.x, y), &[&name], SMALL.muted());
+            self.painter.draw_name(scene, y, &name);
             let y = if self.is_tall() { y } else { y + self.lanes.height() / 2.0 };
-            scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), HAIRLINE.alpha(70));
+            history::draw_lane(scene, rect, y);
         }
         scene.time_axis = Some((self.lanes.from_us, self.lanes.to_us));
         for tick in self.lanes.ticks(60.0_f32.max(rect.w / 6.0)) {
             let at = Point::new(tick.x, rect.bottom() + AXIS_HEIGHT / 2.0 + 1.0);
-            try_fit(scene, self.area, at, &[&tick.label], SMALL.muted().middle());
+            try_fit(scene, self.painter.area, at, &[&tick.label], TEXT.muted().middle());
         }
-    }
-
-    /// Shades the periods of partition, and returns the last shaded rectangle.
-    fn draw_partitions(&self, scene: &mut Scene) -> Option<Rect> {
-        let (changes, now) = (&self.input.record.connectivity_changes, self.input.snapshot.at);
-        let mut last = None;
-        for (index, change) in
-            changes.iter().enumerate().filter(|(_, change)| change.is_partitioned)
-        {
-            let end = changes.get(index + 1).map_or(now, |next| next.at.min(now));
-            let (left, right) = (self.x(change.at), self.x(end));
-            if left < right {
-                let Rect { y, h, .. } = self.lanes.rect;
-                let band = Rect::new(left, y - MARGIN_HEIGHT, right - left, h + MARGIN_HEIGHT);
-                scene.rect(band, 0.0, Style::fill(Color::Red).alpha(18));
-                let label = tr!("The network is partitioned during this period.");
-                scene.add_hit(
-                    Hit::pointer_only(ClusterTarget::Partition, label, band).symbol("cut"),
-                );
-                last = Some(band);
-            }
-        }
-        last
-    }
-
-    /// Draws an arrow from the operation that finished first to the one that contradicts it, and
-    /// returns its corners.
-    fn draw_arrow(
-        &mut self,
-        scene: &mut Scene,
-        (earlier, later): (usize, usize),
-    ) -> Option<[Point; 4]> {
-        let rect_of = |index| self.bars.iter().find(|bar| bar.index == index).map(|bar| bar.rect);
-        let (first, second) = (rect_of(earlier)?, rect_of(later)?);
-        // The arrow may follow the lane if no bar is in its way.
-        let length = second.x - first.right();
-        let way = Rect::new(first.right() + 1.0, second.center().y, length - 2.0, 1.0);
-        let follows_lane = length > 16.0 && self.bars.iter().all(|bar| !bar.rect.overlaps(way));
-        let corners @ [start, turn, bend, tip] = order_line(scene, first, second, follows_lane);
-        scene.arrow_head(bend, tip, 5.0, Style::fill(Color::Red));
-        let dot = |at| Rect::around(at, 1.0, 1.0);
-        self.obstacles.extend([
-            dot(start).union(dot(turn)),
-            dot(turn).union(dot(bend)),
-            dot(bend).union(dot(tip)).inset(-3.0, 0.0),
-        ]);
-        Some(corners)
     }
 
     /// Writes the time between the two operations that the arrow joins.
@@ -347,57 +320,34 @@ impl Strip<'_> {
             );
             (tr!("{duration} later"), label)
         };
-        let ([_, turn, bend, _], style) = (corners, SMALL.color(Color::Red));
+        let ([_, turn, bend, _], style) = (corners, TEXT.color(Color::Red));
         let above = |at: Point| at.offset(0.0, 3.0 - LABEL_RISE);
         let positions = [
             (above(turn.lerp(bend, 0.5)), style.middle()),
             (turn.lerp(bend, 0.5).offset(0.0, LABEL_RISE - 4.0), style.middle()),
             (above(bend), style),
-            (Point::new(bend.x, self.area.y + NOTE_HEIGHT / 2.0), style.middle()),
-            (Point::new(bend.x, self.area.y + NOTE_HEIGHT / 2.0), style.end()),
+            (Point::new(bend.x, self.painter.area.y + NOTE_HEIGHT / 2.0), style.middle()),
+            (Point::new(bend.x, self.painter.area.y + NOTE_HEIGHT / 2.0), style.end()),
         ];
         // Among many operations, only the row above the lanes is free.
         let positions = &positions[if self.is_full { 3 } else { 0 }..];
         // The few operations of a script leave their order plain to see.
         let positions = if self.input.is_scripted { &[] } else { positions };
-        let bounds = self.draw_label(scene, &[&text], positions, &self.obstacles);
+        let bounds = self.painter.draw_label(scene, &[&text], positions);
         let bounds = bounds.unwrap_or(Rect::around(bend, 3.0, 3.0));
         scene.add_hit(
             Hit::pointer_only(HistoryTarget::Explanation, label, bounds).symbol("witness"),
         );
     }
 
-    /// Draws the longest of `texts` that covers no obstacle at one of `positions`, and returns its
-    /// rectangle.
-    fn draw_label(
-        &self,
-        scene: &mut Scene,
-        texts: &[&str],
-        positions: &[(Point, TextStyle)],
-        obstacles: &[Rect],
-    ) -> Option<Rect> {
-        let mut choices =
-            texts.iter().flat_map(|text| positions.iter().map(move |it| (*text, *it)));
-        let (text, (at, style)) = choices.find(|(text, (at, style))| {
-            let rect = extent(*at, text, *style);
-            self.area.covers(rect)
-                && obstacles.iter().all(|obstacle| !obstacle.overlaps(rect.inset(-2.0, 0.0)))
-                && is_free(scene, rect.inset(-LABEL_GAP, -1.0))
-        })?;
-        if obstacles.is_empty() {
-            scene.rect(extent(at, text, style).inset(-3.0, -1.0), 3.0, Style::fill(Color::Surface));
-        }
-        try_fit(scene, self.area, at, &[text], style)
-    }
-
     /// Marks the time at which each visible operation may have taken effect.
     fn draw_points(&self, scene: &mut Scene) {
         let end = Time::us(self.lanes.to_us).min(self.input.snapshot.at);
         let is_visible = |at: &Time| (Time::us(self.lanes.from_us)..=end).contains(at);
-        for bar in &self.bars {
-            let point = self.input.analysis.points().get(bar.index).copied().flatten();
+        for Request { index, bar, .. } in &self.requests {
+            let point = self.input.analysis.points().get(*index).copied().flatten();
             let Some(x) = point.filter(is_visible).map(|at| self.x(at)) else { continue };
-            draw_linearization_point(scene, x, bar.rect);
+            history::draw_linearization_point(scene, x, bar.rect);
             let label = tr!("The operation may have taken effect at this time.");
             let bounds = Rect::new(x - 3.0, bar.rect.bottom(), 6.0, 7.0);
             let hit = Hit::pointer_only(HistoryTarget::LinearizationPoint, label, bounds);
@@ -406,60 +356,32 @@ impl Strip<'_> {
     }
 
     /// Draws a bar, with its label if it is a box.
-    fn draw_body(&self, scene: &mut Scene, bar: &Bar) {
-        let Bar { rect, color, .. } = *bar;
-        let outcome = self.input.analysis.operations()[bar.index].ended_by(self.input.snapshot.at);
-        let shade = if color == Color::Ink { Color::Gray } else { color };
-        let Some(wording) = bar.inner_label else {
-            let alpha = if outcome.is_some() && color != Color::Ink { 255 } else { 140 };
-            return scene.rect(rect, rect.h / 2.0, Style::fill(shade).alpha(alpha));
-        };
-        let outline = Style::stroke(shade, if color == Color::Red { 2.5 } else { 1.5 });
-        let style = label_style(color).middle();
-        let (body, style) = match outcome {
-            None => (outline.dashed().filled(Color::Surface), style),
-            Some(Outcome::Written) if color == Color::Blue => {
-                (outline.filled(color), style.color(Color::Surface))
-            }
-            Some(_) => (outline.filled(Color::Surface), style),
-        };
-        scene.rect(rect, 5.0, body);
+    fn draw_body(&self, scene: &mut Scene, request: &Request) {
+        let (bar, now) = (request.bar, self.input.snapshot.at);
+        let Some(wording) = request.inner_label else { return bar.draw_slim(scene) };
+        let operation = &self.input.analysis.operations()[request.index];
+        let is_written = operation.ended_by(now) == Some(Outcome::Written);
+        let style = bar.draw_box(scene, is_written && bar.color == Color::Blue);
         let item = scene.items.len();
-        scene.fit_text(rect, &[&bar.labels[wording]], style);
+        scene.fit_text(bar.rect, &[&request.labels[wording]], style);
         // If an author's name for the value does not fit, the verb is shortened first.
-        let operation = &self.input.analysis.operations()[bar.index];
-        let short = text::abbreviated_operation(operation, self.input.snapshot.at);
-        let is_shortest = wording + 1 == bar.labels.len();
+        let short = text::abbreviated_operation(operation, now);
+        let is_shortest = wording + 1 == request.labels.len();
         scene.abbreviations.extend(short.filter(|_| is_shortest).map(|short| (item, short)));
     }
 
     /// Labels a slim bar, and adds the hit region of any bar. A required label may cover other bars.
-    fn label_bar(&self, scene: &mut Scene, bar: &Bar, is_required: bool) {
-        let (texts, style) = (bar.labels.each_ref().map(String::as_str), label_style(bar.color));
-        let (rect, mut label) = (bar.rect, None);
-        if bar.inner_label.is_none() {
-            let y = rect.center().y - if self.is_tall() { LABEL_RISE } else { 0.0 };
-            let positions = [
-                (rect.center().x, style.middle()),
-                (rect.x, style),
-                ((rect.right() + 24.0).min(self.area.right() - 3.0), style.end()),
-                (rect.right() - 3.0, style.end()),
-                (rect.x - LABEL_GAP, style.end()),
-                (rect.right() + LABEL_GAP, style),
-            ];
-            let positions = positions.map(|(x, style)| (Point::new(x, y), style));
-            label = self.draw_label(scene, &texts, &positions, &self.obstacles);
-            if label.is_none() && is_required {
-                label = self.draw_label(scene, &texts[1..], &positions[4..], &[]);
-                if label.is_none() {
-                    scene.report_dropped(&texts);
-                }
-            }
-        }
-        let op = &self.input.analysis.operations()[bar.index];
-        let symbol = bar_symbol(op.op, op.ended_by(self.input.snapshot.at), bar.is_witness);
-        let bounds = label.map_or(rect, |label| label.union(rect));
-        let hit = Hit::pointer_only(RunTarget::Operation(bar.index), texts[0], bounds);
+    fn label_bar(&self, scene: &mut Scene, request: &Request, is_required: bool) {
+        let (bar, texts) = (request.bar, request.labels.each_ref().map(String::as_str));
+        let y = bar.rect.center().y - if self.is_tall() { LABEL_RISE } else { 0.0 };
+        let label = match request.inner_label {
+            Some(_) => None,
+            None => self.painter.label_bar(scene, (bar, y), &texts, is_required),
+        };
+        let op = &self.input.analysis.operations()[request.index];
+        let symbol = bar_symbol(op.op, op.ended_by(self.input.snapshot.at), request.is_witness);
+        let bounds = label.map_or(bar.rect, |label| label.union(bar.rect));
+        let hit = Hit::pointer_only(RunTarget::Operation(request.index), texts[0], bounds);
         scene.add_hit(hit.symbol(symbol));
     }
 }
@@ -467,13 +389,4 @@ impl Strip<'_> {
 /// Returns the labels of an operation without the word "stale".
 fn plain_labels(op: &ClientOperation, now: Time) -> [String; 3] {
     text::operation_labels(&ClientOperation { stale: None, inversion: None, ..op.clone() }, now)
-}
-
-/// Returns the style of the label of an operation with this colour.
-fn label_style(color: Color) -> TextStyle {
-    match color {
-        Color::Red => SMALL.bold().color(color),
-        Color::Ink => SMALL.muted(),
-        _ => SMALL.color(color),
-    }
 }

@@ -7,7 +7,6 @@ use crate::Workbench;
 use crate::protocol::{Disk, Protocol, State};
 use diagram_kit::agreement::EventKind;
 use diagram_kit::cast::{Fill, Value, disc};
-use diagram_kit::lanes_view::TEXT;
 use diagram_kit::state_diagram::{draw_transition, label_state};
 use diagram_kit::target::AgreementTarget;
 use figure::{Headline, Tone};
@@ -17,7 +16,7 @@ use machine::NodeSet;
 use protocols::byzantine::{cachin, rabin};
 use protocols::consensus::{Bit, Note};
 use scene::layout::Span;
-use scene::{Color, Hit, Rect, Scene, Style};
+use scene::{Color, Hit, Rect, Scene, Style, TEXT};
 use sim::ProcessState::{Down, Up};
 
 /// The largest size of the diagram, the length of an arrow, and the width of a token with its gap.
