@@ -14,6 +14,7 @@ use diagram_kit::parts::text::attributes;
 use diagram_kit::plot::Plot;
 use i18n::tr;
 use machine::Time;
+use scene::chart::Axis;
 use scene::metrics::text_width;
 use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle, number};
 
@@ -113,8 +114,8 @@ struct Chart<'a> {
     plot: Plot,
     /// Each usable lifetime in seconds, with the yearly cost of its messages and of its downtime.
     measured: Vec<(f64, [f64; 2])>,
-    /// The end of the x axis, in seconds.
-    longest: f64,
+    /// The x axis, in seconds.
+    lifetimes: Axis,
     /// The end of the y axis, in dollars.
     cost_max: f64,
 }
@@ -144,16 +145,12 @@ impl<'a> Chart<'a> {
         let leading_digit =
             [1.0, 2.0, 3.0, 4.0, 5.0].into_iter().find(|digit| digit * power >= step);
         let cost_max = 4.0 * power * leading_digit.unwrap_or(10.0);
-        Self { params, costs, plot: Plot::new(area), measured, longest, cost_max }
-    }
-
-    /// Returns the position of a lifetime on the logarithmic x axis, from 0 to 1.
-    fn share(&self, lifetime: f64) -> f64 {
-        libm::log(lifetime / SHORTEST) / libm::log(self.longest / SHORTEST)
+        let lifetimes = Axis::log_window((SHORTEST, longest), 0);
+        Self { params, costs, plot: Plot::new(area), measured, lifetimes, cost_max }
     }
 
     fn point(&self, lifetime: f64, cost: f64) -> Point {
-        self.plot.point(self.share(lifetime), cost / self.cost_max)
+        self.plot.point(self.lifetimes.share(lifetime), cost / self.cost_max)
     }
 
     /// Returns the cost of false suspicions, which falls too abruptly to be interpolated.
@@ -180,7 +177,7 @@ impl<'a> Chart<'a> {
         self.plot.draw_axes(scene, self.params.kind.axis_title(), tr!("Total cost per year"));
         for lifetime in costs::STANDARD_LIFETIMES.map(Time::as_s_f64) {
             let label = format!("{} s", scene::chart::format_short(lifetime));
-            self.plot.draw_tick(scene, true, self.share(lifetime), label);
+            self.plot.draw_tick(scene, true, self.lifetimes.share(lifetime), label);
         }
         for share in [0.0, 0.25, 0.5, 0.75, 1.0] {
             let amount = |unit: f64| scene::chart::format_short(share * self.cost_max / unit);
@@ -324,7 +321,7 @@ impl<'a> Chart<'a> {
         };
         let seconds = costs::format_rounded(lifetime);
         let title = tr!("Cheapest: {seconds} s");
-        if lifetime > self.longest {
+        if lifetime > self.lifetimes.range().end {
             let text = format!("{title}\n{}", tr!("beyond this axis"));
             let at = self.point(lifetime, cost);
             self.draw_callout(scene, (&text, Color::Ink), at, Point::new(0.0, -10.0));
