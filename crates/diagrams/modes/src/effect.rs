@@ -13,6 +13,8 @@ pub enum Effect {
     EarlyRefusal,
     /// The replica refused a request because it had degraded.
     Refusal,
+    /// The replica refused a request because it had degraded, but the client never learned that.
+    UnheardRefusal,
     /// The replica served a request while it was degraded.
     Answer,
 }
@@ -37,13 +39,18 @@ impl Effect {
                 |at| at >= late.end && periods::mode_at(report, late.server, at) == Mode::Minority;
             let is_served = is_degraded(request.invoked)
                 && is_degraded(request.ended?)
-                && report.receiver(request) == late.server;
+                && report.request(request).attempts().all(|it| it.server == late.server);
             return is_served.then_some(Self::Answer);
         }
         let failure = report.failure(request).filter(|it| it.node == late.server)?;
         match failure.circumstance {
             Circumstance::Obstacle(Obstacle::MinorityMode, _) if failure.at >= late.end => {
-                Some(Self::Refusal)
+                let is_heard = request.outcome == Some(Outcome::Refused);
+                Some(if is_heard || !failure.is_refusal_lost {
+                    Self::Refusal
+                } else {
+                    Self::UnheardRefusal
+                })
             }
             Circumstance::Obstacle(..) if request.outcome == Some(Outcome::Refused) => {
                 (late.start..late.end).contains(&failure.at).then_some(Self::EarlyRefusal)

@@ -48,7 +48,7 @@ pub fn headline(finding: Finding, params: &Params, report: &ClusterReport<'_>) -
         Finding::Unnoticed(period) => unnoticed(report, &period, &timeout),
         Finding::Degraded(changes) => {
             let sentence = tr!("A replica has entered degraded mode once."
-                | "A replica has entered degraded mode {count} times." % changes);
+                | "Replicas have entered degraded mode {count} times." % changes);
             (Tone::Measured, tr!("Replicas changed mode"), sentence)
         }
         Finding::Transferred(transfer) => transferred(report, transfer),
@@ -88,7 +88,10 @@ fn broken_promise(params: &Params, report: &ClusterReport<'_>) -> String {
     let counts = periods::count_responses(report, &periods::of_replicas(report), params);
     match params.policy {
         Policy::Ap => {
-            let (failed, begun) = (report.total().failed(), report.total().begun());
+            // The write that prepares a script is in view only if it has failed.
+            let (all, shown) = (report.total(), report.shown_total());
+            let failed = all.failed();
+            let begun = if shown.failed() == failed { shown.begun() } else { all.begun() };
             let sentence =
                 tr!("Every mode promises an answer, but {failed} of {count} request got none."
                     | "Every mode promises an answer, but {failed} of {count} requests got none."
@@ -126,6 +129,7 @@ fn late_detection(report: &ClusterReport<'_>, late: &ModePeriod, alarms: usize) 
     let consequence = match Effect::of(report, late) {
         Some(Effect::EarlyRefusal) => tr!("It had already refused a request before then."),
         Some(Effect::Refusal) => tr!("In degraded mode, it then refused a request."),
+        Some(Effect::UnheardRefusal) => tr!("It then refused a request, but the refusal was lost."),
         Some(Effect::Answer) => tr!("It kept accepting requests in degraded mode."),
         None => tr!("Only then did it enter degraded mode."),
     };

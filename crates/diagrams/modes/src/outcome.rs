@@ -6,10 +6,11 @@ use super::params::Policy;
 use super::periods::{self, ModePeriod};
 use super::{headline, measure, reason};
 use figure::run::Run as _;
-use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason};
-use machine::Time;
+use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, sentences};
+use i18n::tr;
+use machine::{NodeId, Time};
 use store_kit::cluster::explanation::explain_failure;
-use store_kit::cluster::{ClusterAt, ClusterReport};
+use store_kit::cluster::{ClientOperation, ClusterAt, ClusterReport, Narrator};
 
 const INSTANT: Time = Time::us(1);
 
@@ -40,7 +41,19 @@ impl ReplicasOutcome<'_> {
         let end = state.end.min(start + LINGER_MAX);
         // The margin lets a reader's request at that time arrive in the same state.
         let margin = (self.at.params.client_delay() * 5).min(end.saturating_sub(start) / 2);
-        Some(end - margin.max(INSTANT))
+        let moment = end - margin.max(INSTANT);
+        // The result speaks of answers, so the picture should not show a client that still waits.
+        let answered = self.open_request(period.server, moment).and_then(|it| it.ended);
+        Some(answered.map(|at| at + INSTANT).filter(|at| *at < end).unwrap_or(moment))
+    }
+
+    /// Returns a request of the script or of the reader to `server` that is open at the time `at`.
+    fn open_request(&self, server: NodeId, at: Time) -> Option<ClientOperation> {
+        let report = self.whole_run();
+        let narrator = Narrator::new(self.at.run, &report);
+        let is_open = |it: &&ClientOperation| it.invoked <= at && it.ended.is_none_or(|it| at < it);
+        let mut open = report.operations().iter().filter(is_open);
+        open.rfind(|it| narrator.is_requested(it) && report.receiver(it) == server).cloned()
     }
 }
 
@@ -69,7 +82,14 @@ impl Outcome for ReplicasOutcome<'_> {
                 let last = periods::latest(&periods).max_by_key(|period| period.start)?;
                 self.late_in_state(*last, last.start)
             }
-            Finding::LateDetection { period, .. } => self.late_in_state(period, period.end),
+            Finding::LateDetection { period, alarms } => {
+                let detected = self.late_in_state(period, period.end)?;
+                // A result that counts a false alarm is incomplete before that alarm.
+                match alarms.map(|it| it.first).filter(|alarm| alarm.start > detected) {
+                    Some(alarm) => self.late_in_state(alarm, alarm.start),
+                    None => Some(detected),
+                }
+            }
             Finding::FalseAlarms(alarms) => self.late_in_state(alarms.first, alarms.first.start),
             Finding::Unnoticed(period) if period.end < report.now => just_after(period.end),
             _ => Some(self.at.params.length).filter(|end| report.now >= *end),
@@ -78,6 +98,19 @@ impl Outcome for ReplicasOutcome<'_> {
 
     fn reason(&self) -> Option<Reason> {
         reason::reason(self.finding, self.at.params, &self.at.report)
+    }
+
+    fn caption(&self) -> String {
+        let (report, text) = (&self.at.report, self.headline().sentence);
+        let open = self.finding.period().and_then(|it| self.open_request(it.server, report.now));
+        match (self.explanation(), open) {
+            (Some(explanation), _) => explanation.cause,
+            (None, Some(request)) => {
+                let client = report.name(request.id.client);
+                sentences(&text, &tr!("{client}'s latest request is still open."))
+            }
+            (None, None) => text,
+        }
     }
 
     fn explanation(&self) -> Option<Explanation> {

@@ -31,6 +31,8 @@ const ROW_GAP: f32 = 3.0;
 const FUTURE_WIDTH_MIN: f32 = 24.0;
 /// The width of the rows' names, in font sizes.
 const NAME_WIDTH: f32 = 5.2;
+/// The space that the labels of the time axis leave beside that of the playhead.
+const NOW_MARGIN: f32 = 8.0;
 /// The smallest width of a band that has room for the long names.
 const WIDE_BAND_MIN: f32 = 420.0;
 
@@ -197,7 +199,8 @@ impl<'a> Timeline<'a> {
         let style = TextStyle::new(13.0).bold().middle();
         let x_max = scene.bounds().right() - text_width(tr!("now"), style.font) / 2.0 - 1.0;
         let at = Point::new(now.x.min(x_max), now.y + 14.0);
-        try_fit(scene, scene.bounds(), at, &[tr!("now")], style);
+        let label = try_fit(scene, scene.bounds(), at, &[tr!("now")], style);
+        scene.reserved.extend(label.map(|it| it.inset(-NOW_MARGIN, 0.0)));
         bars::draw_axis(scene, &self.lanes);
         for (index, row) in rows.iter().enumerate() {
             let rect = area.row(index, rows.len(), ROW_GAP);
