@@ -226,10 +226,15 @@ impl Outcome for CostOutcome<'_> {
             loss = Unit::Percent.format(params.network.loss.as_f64() * 100.0),
             cost = dollars(suspicion_cost),
         );
-        let cure = better_renewals(params, selected, total).map(|renewals| Cure {
-            label: tr!("Add renewals per lifetime"),
-            settings: vec![("renewals", renewals.to_string())],
-        });
+        // More renewals are a cure only if they end nearly all of the false suspicions.
+        let is_cure = |&renewals: &u64| {
+            selected.suspicion_cost(&Params { renewals, ..params.clone() }) < suspicion_cost / 10.0
+        };
+        let (label, key, value) = match better_renewals(params, selected, total).filter(is_cure) {
+            Some(renewals) => (tr!("Add renewals per lifetime"), "renewals", renewals.to_string()),
+            None => (tr!("Remove the message loss"), "loss", "0%".to_owned()),
+        };
+        let cure = Some(Cure { label, settings: vec![(key, value)] });
         Some(Explanation { cause, cure })
     }
 

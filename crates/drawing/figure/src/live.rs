@@ -11,6 +11,7 @@ mod adjust;
 mod any_params;
 mod chosen_metric;
 mod comparison;
+mod decisive_faults;
 mod experiment;
 mod fault_test;
 mod harmless_faults;
@@ -142,7 +143,7 @@ pub struct Figure {
     sliders: Sliders,
     comparison: Comparison,
     /// The last time for which the random faults were tested, with the harmless ones.
-    fault_note: RefCell<Option<(Time, Option<harmless_faults::HarmlessFaults>)>>,
+    fault_note: RefCell<Option<(Time, Option<harmless_faults::FaultEffect>)>>,
     /// True once the reader has changed a setting, so that the report explains its effects.
     is_adjusted: bool,
     /// True if the reader's last change continued a gesture, such as a slider's drag.

@@ -112,7 +112,7 @@ pub struct Report {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub explanation: Option<Explanation>,
-    /// A sentence that says so if the figure shows a sampled run in place of the reader's own.
+    /// A sentence about the run: it is a sampled one, or random faults have changed its result.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub note: Option<&'static str>,

@@ -3,9 +3,11 @@
 //! The *control run* has the same settings and interventions, but no random faults. The faults up
 //! to the result are *harmless* if they destroyed no key message and left no mark in the main
 //! picture, and if the control run has the same events, the same answers to all drawn clients and the
-//! same result at about the same times.
+//! same result at about the same times. They are [decisive](super::decisive_faults) if the control
+//! run lacks the result.
 
 use super::Figure;
+use super::decisive_faults::DecisiveFaults;
 use super::experiment::resting_time;
 use super::instance::Instance;
 use super::script::without_faults;
@@ -73,8 +75,15 @@ pub(super) struct HarmlessFaults {
     crashes: usize,
 }
 
+/// The effect of a run's random faults on its result.
+#[derive(Clone)]
+pub(super) enum FaultEffect {
+    Harmless(HarmlessFaults),
+    Decisive(DecisiveFaults),
+}
+
 /// Returns the sentence about harmless faults.
-fn sentence(HarmlessFaults { losses, crashes }: HarmlessFaults) -> String {
+pub(super) fn sentence(HarmlessFaults { losses, crashes }: HarmlessFaults) -> String {
     match (losses, crashes) {
         (0, 0) => tr!("By chance, no random fault has occurred so far.").to_owned(),
         (_, 0) => tr!("{count} message was lost at random, but it did not matter."
@@ -87,16 +96,20 @@ fn sentence(HarmlessFaults { losses, crashes }: HarmlessFaults) -> String {
 }
 
 impl Figure {
-    /// Returns the sentence about the random faults, if they were harmless. The playhead must be at
-    /// the moment of a finding.
-    pub(super) fn harmless_faults(&self) -> Option<String> {
+    /// Returns the effect of the random faults, if it is clear. The playhead must be at the moment
+    /// of a finding.
+    pub(super) fn fault_effect(&self) -> Option<FaultEffect> {
         // The test costs two more runs, so a drag postpones it like any auxiliary work.
         if self.is_dragged && !self.is_checked {
             return None;
         }
         let (now, mut cached) = (self.now(), self.fault_note.borrow_mut());
         cached.take_if(|(at, _)| *at != now);
-        cached.get_or_insert_with(|| (now, self.test_faults(now))).1.map(sentence)
+        let test = || {
+            let harmless = self.test_faults(now).map(FaultEffect::Harmless);
+            (now, harmless.or_else(|| self.decisive_faults(now).map(FaultEffect::Decisive)))
+        };
+        cached.get_or_insert_with(test).1.clone()
     }
 
     fn test_faults(&self, at: Time) -> Option<HarmlessFaults> {

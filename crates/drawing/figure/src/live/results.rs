@@ -2,6 +2,7 @@
 
 use super::Figure;
 use super::experiment::resting_time;
+use super::harmless_faults::{self, FaultEffect};
 use super::script::{Plan, without_faults};
 use crate::TraceEvent;
 use crate::{Account, Clock, InterventionRecord, LogLine, Mark, MarkKind, Narration, Outcome};
@@ -70,6 +71,11 @@ impl Figure {
             None => outcome.headline(),
         };
         let (caption, explanation) = self.explain_playhead(&*outcome);
+        let (harmless, decisive) = match caption.as_ref().and_then(|_| self.fault_effect()) {
+            Some(FaultEffect::Harmless(faults)) => (Some(faults), None),
+            Some(FaultEffect::Decisive(faults)) => (None, Some(faults)),
+            None => (None, None),
+        };
         // A run that counts steps can always be continued by the reader.
         let is_over = self.clock() == Clock::Time && self.is_checked && self.now() >= self.end();
         let metrics = account.metrics();
@@ -79,13 +85,14 @@ impl Figure {
         self.names.in_report(Report {
             earlier_result: self.earlier_result(&headline),
             unchanged: self.unchanged_remark(),
-            harmless_faults: caption.as_ref().and_then(|_| self.harmless_faults()),
+            harmless_faults: harmless.map(harmless_faults::sentence),
             headline: if is_over { headline.at_end() } else { headline },
             caption,
-            explanation,
+            explanation: explanation.or_else(|| Some(decisive.as_ref()?.explanation())),
             note: self
                 .is_sampled
-                .then_some(tr!("This is one of the runs that were sampled for the chart.")),
+                .then_some(tr!("This is one of the runs that were sampled for the chart."))
+                .or_else(|| Some(decisive.as_ref()?.sentence())),
             earlier_outcome: self
                 .plan
                 .as_ref()

@@ -87,6 +87,16 @@ pub fn without_faults(params: &Params, specs: &[Spec]) -> Params {
     calm
 }
 
+/// Returns the cure that gives the network's conditions these values.
+pub fn restoring_cure(settings: Vec<(&'static str, String)>) -> Cure {
+    let label = match settings[..] {
+        [("loss", _)] => tr!("Remove the message loss"),
+        [("crash", _)] => tr!("Stop the crashes"),
+        _ => tr!("Restore the network"),
+    };
+    Cure { label, settings }
+}
+
 impl Script {
     /// Returns the script of a run. Returns `None` if the run's requests are not scripted, or if
     /// the run is too long to be repeated for each change.
@@ -277,6 +287,13 @@ impl Plan {
         if is_prevented { Headline { tone: Tone::Measured, ..headline } } else { headline }
     }
 
+    /// Returns true if the result at `now` has lost its tick, and these settings would restore it.
+    pub fn needs(&self, settings: &[(&'static str, String)], result: Headline, now: Time) -> bool {
+        self.restoring_settings == settings
+            && result.tone == Tone::Holds
+            && self.result(result, now).tone != Tone::Holds
+    }
+
     /// Returns the explanation of a finding. If the conditions have changed the result, and the
     /// finding has no cure of its own, the cure restores them.
     pub fn explanation(&self, outcome: &dyn Outcome) -> Option<Explanation> {
@@ -284,12 +301,7 @@ impl Plan {
         if self.derailed_at.is_none() || self.keeps_point {
             return own;
         }
-        let label = match self.restoring_settings[..] {
-            [("loss", _)] => tr!("Remove the message loss"),
-            [("crash", _)] => tr!("Stop the crashes"),
-            _ => tr!("Restore the network"),
-        };
-        let restore = Cure { label, settings: self.restoring_settings.clone() };
+        let restore = restoring_cure(self.restoring_settings.clone());
         let own = own.unwrap_or_else(|| Explanation { cause: outcome.caption(), cure: None });
         Some(Explanation { cure: own.cure.or(Some(restore)), ..own })
     }

@@ -12,15 +12,11 @@ use super::store::ObservableStore;
 use figure::{Cure, Explanation, FactKind};
 use i18n::tr;
 use machine::Time;
-use params::{Kind, Parameters, Spec};
+use params::{Parameters, Spec};
 use protocols::store::client::Outcome;
 use protocols::store::reason::Obstacle;
 use scene::number::duration;
 
-/// The number of attempts that cures most failures from lost messages.
-const MANY_ATTEMPTS: u64 = 5;
-/// The downtime that is shorter than a client's timeout.
-const SHORT_DOWNTIME: Time = Time::ms(50);
 /// The largest number of round trips that a request needs.
 const ROUND_TRIPS_MAX: u64 = 4;
 
@@ -77,32 +73,16 @@ pub fn explain_failure<S: ObservableStore>(
         }
         _ => None,
     };
-    slowness()
-        .or_else(|| Some(explain_crashes(params, crashes?.0, failure)))
-        .or_else(|| Some(explain_loss(params, loss?, failure)))
+    slowness().or_else(|| Some(explain_crashes(crashes?.0))).or_else(|| Some(explain_loss(loss?)))
 }
 
 /// Explains a request that fails because the network loses messages.
-fn explain_loss(
-    params: &impl Parameters,
-    (spec, loss): (&'static Spec, u64),
-    failure: Failure,
-) -> Explanation {
+fn explain_loss((spec, loss): (&'static Spec, u64)) -> Explanation {
     let cause = tr!(
         "The network loses {share} of all messages, so requests time out or are refused.",
         share = spec.display(loss),
     );
-    // A retry repeats a lost request or answer, but not always the messages of a quorum.
-    let attempts = setting(params, "tries").filter(|(_, tries)| {
-        *tries < MANY_ATTEMPTS && matches!(failure.circumstance, Circumstance::Lost(..))
-    });
-    let cure = match attempts {
-        Some((tries, _)) => {
-            cure(tr!("Allow more attempts"), [(tries.id, tries.text(MANY_ATTEMPTS))])
-        }
-        None => cure(tr!("Remove the message loss"), [(spec.id, spec.text(0))]),
-    };
-    Explanation { cause, cure }
+    Explanation { cause, cure: cure(tr!("Remove the message loss"), [(spec.id, spec.text(0))]) }
 }
 
 /// Describes how a slow network made a request fail, unless the timeout leaves ample time.
@@ -211,21 +191,10 @@ fn explain_slow_votes(
 }
 
 /// Explains requests that fail because random crashes have hit their replicas.
-fn explain_crashes(params: &impl Parameters, rate: &'static Spec, failure: Failure) -> Explanation {
+fn explain_crashes(rate: &'static Spec) -> Explanation {
     let cause = tr!(
         "Replicas now crash and restart. A request can fail if a replica that it needs is down."
     )
     .to_owned();
-    let downtime = setting(params, "down")
-        .filter(|(spec, down)| spec.kind == Kind::Duration && *down > SHORT_DOWNTIME.as_us());
-    // A quick restart helps only if a retry then finds the replica running.
-    let is_retried = setting(params, "tries").is_some_and(|(_, tries)| tries > 1)
-        && matches!(failure.circumstance, Circumstance::Lost(..));
-    let cure = match downtime.filter(|_| is_retried) {
-        Some((spec, _)) => {
-            cure(tr!("Restart replicas sooner"), [(spec.id, spec.text(SHORT_DOWNTIME.as_us()))])
-        }
-        None => cure(tr!("Stop the crashes"), [(rate.id, rate.text(0))]),
-    };
-    Explanation { cause, cure }
+    Explanation { cause, cure: cure(tr!("Stop the crashes"), [(rate.id, rate.text(0))]) }
 }
