@@ -12,7 +12,7 @@ use crate::traffic::{Flight, HELD_PERCENT};
 use diagram_kit::agreement::{ObservableConsensus as _, SketchedConsensus as _, actor};
 use diagram_kit::cast::{self, Fill, Line, MESSAGE_RADIUS, Message, Value, aside, progress};
 use diagram_kit::lanes::LOST;
-use diagram_kit::network::{Route, draw_loss, lane, travelled_share};
+use diagram_kit::network::{Route, draw_loss, lane};
 use figure::RunTarget;
 use i18n::tr;
 use protocols::consensus::ben_or::round_and_phase;
@@ -22,6 +22,8 @@ use sim::LossReason;
 
 /// The share of a link at which a message is held back.
 const HELD_SHARE: f32 = HELD_PERCENT as f32 / 100.0;
+/// The share at which it is lost. The middle of the triangle stays free for the notes.
+const LOST_SHARE: f32 = 0.45;
 const NOTE: TextStyle = TextStyle::new(13.0).bold().middle().color(Color::Red);
 
 /// A word, and the place of the object that it names.
@@ -38,7 +40,8 @@ impl Ring {
             _ => 0.0,
         };
         let (start, end) = lane(link, (self.radius, self.radius), side);
-        (start, start.lerp(end, travelled_share(loss)))
+        let is_lost = loss.is_some_and(|it| it != LossReason::Down);
+        (start, if is_lost { start.lerp(end, LOST_SHARE) } else { end })
     }
 
     /// Writes a note beside a point, preferably towards the middle, where it covers no object.
