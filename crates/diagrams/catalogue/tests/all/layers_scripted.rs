@@ -145,3 +145,15 @@ fn an_altered_leaf_is_rejected_only_with_a_trusted_root() {
         assert_eq!(figures.each_ref().map(|it| violated(it).len()), [0, 0, 1]);
     }
 }
+
+#[test]
+fn the_log_gives_the_reason_why_a_message_has_not_arrived() {
+    let log = |ev: &str| {
+        let mut figure = run(&format!("layers?v=1&show=merkle&ev={ev}"));
+        let lines = figure.take_log_lines();
+        lines.into_iter().map(|line| line.text).collect::<Vec<_>>().join(" ")
+    };
+    let (crash, cut) = (log("xA@0.5"), log("pA@0.5"));
+    assert!(crash.contains("A message arrives while A is down, and is not received"), "{crash}");
+    assert!(cut.contains("A cut link blocks a message to A"), "{cut}");
+}

@@ -1,7 +1,7 @@
 //! The rounds of a run of the four voters, read from the record of its messages.
 
 use super::lateness;
-use crate::agreement::{EventKind, Record, RecordedEvent, SketchedConsensus};
+use crate::agreement::{EventKind, Record, SketchedConsensus};
 use crate::record::LoggedMessage;
 use machine::{NodeId, Time};
 use protocols::consensus::voters::valency::Ballots;
@@ -27,7 +27,7 @@ pub enum Ending {
 pub struct Receipt {
     /// The value.
     pub value: Bit,
-    /// The end of its way, unless the run ends before its receiver has read it.
+    /// The end of its way, unless the run ends before that.
     pub ending: Option<Ending>,
 }
 
@@ -103,7 +103,7 @@ impl Rounds {
         let pending = record.messages.all().iter().filter(|it| it.ended.is_none());
         for message in record.messages.ended_during(Time::ZERO, Time::MAX).chain(pending) {
             if let Some((Some(number), value)) = P::vote(&message.purpose) {
-                rounds.add(number, message.with_purpose(Receipt { value, ending: None }), record);
+                rounds.add(number, message.with_purpose(Receipt { value, ending: None }));
             }
         }
         for &(from, to, number) in &record.ignored_votes {
@@ -126,28 +126,22 @@ impl Rounds {
         &mut self.all[number as usize - 1]
     }
 
-    fn add<Msg>(&mut self, number: u32, mut vote: Delivery, record: &Record<Msg>) {
-        let Delivery { from, to, sent, due, purpose: Receipt { value, .. }, .. } = vote;
+    /// Adds a vote, which counts on its arrival unless its receiver reports otherwise.
+    fn add(&mut self, number: u32, mut vote: Delivery) {
+        let Delivery { from, sent, purpose: Receipt { value, .. }, .. } = vote;
         if number > 1 {
             self.round_mut(number - 1).results[from.index()] = Some((sent, value));
         }
         let round = self.round_mut(number);
         round.votes[from.index()] = Some((sent, value));
-        let resumes =
-            |it: &RecordedEvent| it.at > due && it.node == to && it.kind == EventKind::Resumed;
-        let is_read = || !record.paused_at(due).contains(to) || record.events.iter().any(resumes);
         vote.purpose.ending = match vote.loss {
-            None => (vote.ended.is_some() && is_read()).then_some(Ending::Counted),
+            None => vote.ended.map(|_| Ending::Counted),
             // The sender has crashed before the vote could leave.
-            Some(LossReason::Dropped) if record.down_at(due).contains(from) => return,
+            Some(LossReason::Dropped) => return,
             Some(LossReason::Down) => Some(Ending::Unreceived),
-            Some(
-                LossReason::Random
-                | LossReason::Cut
-                | LossReason::Dropped
-                | LossReason::Full
-                | LossReason::Queue,
-            ) => Some(Ending::Lost),
+            Some(LossReason::Random | LossReason::Cut | LossReason::Full | LossReason::Queue) => {
+                Some(Ending::Lost)
+            }
         };
         round.deliveries.push(vote);
     }

@@ -98,17 +98,6 @@ impl Rule {
     }
 }
 
-impl State {
-    /// Counts a vote of the present round, or keeps a vote of a later one.
-    fn count(&mut self, vote: Vote) {
-        if self.vote.is_some_and(|own| own.round == vote.round) {
-            self.counts[usize::from(vote.value)] += 1;
-        } else {
-            self.early.push(vote);
-        }
-    }
-}
-
 impl Voters {
     fn begin_round(&self, me: NodeId, state: &mut State, vote: Vote, out: &mut Effects<Self>) {
         out.note(Note::EnteredRound(vote.round));
@@ -119,7 +108,7 @@ impl Voters {
         (state.vote, state.counts, state.has_timed_out) = (Some(vote), [0; 2], false);
         state.counts[usize::from(vote.value)] = 1;
         for early in std::mem::take(&mut state.early) {
-            state.count(early);
+            self.count(state, early);
         }
     }
 
@@ -132,6 +121,15 @@ impl Voters {
             1 + state.early.iter().filter(|it| it.round == vote.round).count() as u8
         };
         count < self.rule.votes_max()
+    }
+
+    /// Counts a vote, keeps it for its round, or ignores it because it is late.
+    fn count(&self, state: &mut State, vote: Vote) {
+        if state.vote.is_some_and(|own| own.round < vote.round) {
+            state.early.push(vote);
+        } else if self.has_room(state, vote) {
+            state.counts[usize::from(vote.value)] += 1;
+        }
     }
 
     /// Finishes each round for which the voter has enough votes.
@@ -171,8 +169,12 @@ impl Machine for Voters {
 
     fn step(&self, me: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
         match event {
-            Event::Message { msg, .. } if self.has_room(state, msg) => state.count(msg),
-            Event::Message { from, msg } => out.note(Note::Ignored(from, msg.round)),
+            Event::Message { from, msg } => {
+                if !self.has_room(state, msg) {
+                    out.note(Note::Ignored(from, msg.round));
+                }
+                self.count(state, msg);
+            }
             Event::Timeout(()) => state.has_timed_out = true,
             Event::Command(_) | Event::Chosen(_) => {}
         }
