@@ -102,7 +102,11 @@ fn journey(at: ClusterAt<'_, Frontier>, followed_request: &FollowedRequest) -> V
         let to = sites.region_name_of(lost.to);
         let text = match reason {
             LossReason::Down => tr!("The message finds {to} down. The user keeps waiting."),
-            _ => tr!("The message to {to} is lost. The user keeps waiting."),
+            LossReason::Random
+            | LossReason::Cut
+            | LossReason::Dropped
+            | LossReason::Full
+            | LossReason::Queue => tr!("The message to {to} is lost. The user keeps waiting."),
         };
         let cue = Cue::new(CueKind::PacketLost, ended, text).until(followed_request.ended);
         cues.push(cue.about([lost.to, client].map(|it| report.actor(it))));

@@ -175,10 +175,8 @@ impl Zones<'_> {
     fn name_zones(&mut self, [top, first]: [Point; 2], end: Point, design: &Measurement) {
         let text = self.scene.typography();
         let [frontier, trivial] = [FRONTIER, TRIVIAL].map(|it| it.shown(self.scene));
-        let [frontier, trivial] = [frontier, trivial].map(|value| match self.is_noisy {
-            true => tr!("{value} in these runs"),
-            false => value,
-        });
+        let frontier =
+            if self.is_noisy { tr!("{value} in these runs", value = frontier) } else { frontier };
         let model = tr!("simulated: {store}", store = design.plan.store.label());
         let corner = self.plot.point(1.0, 1.0);
         let mut label = |texts: &[_], anchors: &[Point], toward| {

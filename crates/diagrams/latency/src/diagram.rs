@@ -8,7 +8,7 @@ use super::bars::Scale;
 use super::costs::{Costs, Strategy};
 use super::curve::Curve;
 use super::finding::Reads;
-use super::measure::{self, Median};
+use super::measure::{self, Median, median_read};
 use super::params::{AckPolicy, ConsistencyLevel, LOCAL_WRITES, Params, Settings};
 use super::race::Races;
 use super::target::LatencyTarget;
@@ -37,8 +37,7 @@ use scene::{Color, Point, Scene, Style, Target};
 use sim::Input;
 use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::{
-    ClientOperation, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
-    newest_value, sample, shared_view,
+    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, Run, newest_value, sample, shared_view,
 };
 use store_kit::geography::{ClientPlacement, Map, Sites, Spread, draw_map};
 use store_kit::setups;
@@ -492,24 +491,6 @@ impl Latency {
             && moved == 1
             && measured.is_some_and(|(median, _)| median * 2 <= baseline)
     }
-}
-
-/// Returns the reads of the reader's client that had ended by the time of the report.
-pub fn own_reads<'a>(
-    sites: &Sites,
-    report: &ClusterReport<'a>,
-) -> impl DoubleEndedIterator<Item = &'a ClientOperation> {
-    let (client, now) = (sites.own_client(), report.now);
-    report.operations().iter().filter(move |operation| {
-        operation.id.client == client
-            && matches!(operation.op, Op::Read(_))
-            && operation.ended_by(now).is_some()
-    })
-}
-
-/// Returns the median latency of the reader's reads, unless most of them failed.
-fn median_read(sites: &Sites, report: &ClusterReport<'_>) -> Option<Time> {
-    Median::of(sites, report)?.latency()
 }
 
 /// Returns the lowest closed-form latency of the reader's reads over all choices of leader.

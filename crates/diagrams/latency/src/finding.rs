@@ -1,9 +1,9 @@
 //! The result, which is the latency of the reads of the reader's own client, and its wordings.
 //! If that client only writes in a script, the result is about its last write.
 
-use super::diagram::{Latency, is_scripted, own_reads};
+use super::diagram::{Latency, is_scripted};
 use super::journey::Journey;
-use super::measure::Median;
+use super::measure::{Median, own_reads};
 use super::narration::result_cue;
 use super::params::ConsistencyLevel;
 use super::race::Races;
@@ -15,7 +15,6 @@ use figure::{
 use i18n::tr;
 use machine::Time;
 use protocols::store::client::{self, Op};
-use scene::number::duration;
 use store_kit::cluster::explanation::explain_failure;
 use store_kit::cluster::{ClientOperation, ClusterAt, EventKind, fits_caption};
 
@@ -118,16 +117,11 @@ impl<'a> Reads<'a> {
         Some(if fits_caption(&full) { full } else { sentences(&text, &rival) })
     }
 
-    /// Returns the latency of an answered read, with its retries.
-    fn time(&self, read: &ClientOperation, latency: Time) -> Measurement {
-        let retries = self.at.report.request(read).attempts().count().saturating_sub(1);
-        Median::Answered(latency, retries).measurement()
-    }
-
     /// Returns the title and the sentence for the only or the median read, which took `latency`.
     fn answered(&self, read: &ClientOperation, latency: Time) -> (String, String) {
         let (params, Counts { finished: count, stale, failed }) = (self.at.params, self.counts);
-        let (region, time) = (params.texts.sites().own_region_name(), self.time(read, latency));
+        let (region, time) =
+            (params.texts.sites().own_region_name(), Measurement::duration(latency));
         if self.is_single {
             let sentence = match stale {
                 0 => tr!("The read from {region} took {time}, and missed no finished write."),
@@ -138,7 +132,12 @@ impl<'a> Reads<'a> {
                 Some(_) => tr!("Your read misses the target").to_owned(),
                 None => tr!("Your read takes {time}"),
             };
-            return (title, sentence);
+            let count = self.at.report.request(read).attempts().count().saturating_sub(1);
+            let retries = match count {
+                0 => String::new(),
+                _ => tr!("It needed {count} retry." | "It needed {count} retries." % count),
+            };
+            return (title, sentences(&sentence, &retries));
         }
         let counts = tr!("Finished reads: {count} ({stale} stale, {failed} failed).");
         let sentence = match params.values.level {
@@ -252,7 +251,7 @@ impl Outcome for Reads<'_> {
                         % count),
             ),
             Finding::Written(latency) => {
-                let time = duration(latency.as_us());
+                let time = Measurement::duration(latency);
                 let sentence = tr!("The last write from {region} was acknowledged after {time}.");
                 return checked(&tr!("Your write takes {time}"), sentence);
             }
@@ -342,7 +341,7 @@ impl Outcome for Reads<'_> {
             Finding::Answered(read, latency) => {
                 self.race_caption(read).or_else(cause).or_else(|| {
                     let region = self.at.params.texts.sites().own_region_name();
-                    let time = self.time(read, latency);
+                    let time = Measurement::duration(latency);
                     Some(tr!("At this level, the median read from {region} takes {time}."))
                 })
             }

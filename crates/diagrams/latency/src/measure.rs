@@ -14,7 +14,7 @@ use machine::{Ratio, Time};
 use protocols::store::client::Op;
 use scene::Color;
 use store_kit::cluster::sample::{request_measure, request_shares};
-use store_kit::cluster::{ClusterReport, HistoryRecorder};
+use store_kit::cluster::{ClientOperation, ClusterReport, HistoryRecorder};
 use store_kit::geography::Sites;
 
 /// The median of the reader's finished reads.
@@ -29,13 +29,8 @@ pub enum Median {
 impl Median {
     /// Returns the median of the reader's reads that have ended, or `None` if there are none.
     pub fn of(sites: &Sites, report: &ClusterReport<'_>) -> Option<Self> {
-        let own = report
-            .operations()
-            .iter()
-            .filter(|operation| operation.id.client == sites.own_client());
-        let reads = own.filter(|operation| matches!(operation.op, Op::Read(_)));
-        Self::among(&mut reads.filter_map(|read| {
-            let ended = read.ended.filter(|ended| *ended <= report.now)?;
+        Self::among(&mut own_reads(sites, report).filter_map(|read| {
+            let ended = read.ended?;
             let retries = report.request(read).attempts().count().saturating_sub(1);
             Some(read.answered_by(ended).then(|| (ended - read.invoked, retries)))
         }))
@@ -72,6 +67,24 @@ impl Median {
             Self::Failed => None,
         }
     }
+}
+
+/// Returns the reads of the reader's client that had ended by the time of the report.
+pub fn own_reads<'a>(
+    sites: &Sites,
+    report: &ClusterReport<'a>,
+) -> impl DoubleEndedIterator<Item = &'a ClientOperation> {
+    let (client, now) = (sites.own_client(), report.now);
+    report.operations().iter().filter(move |operation| {
+        operation.id.client == client
+            && matches!(operation.op, Op::Read(_))
+            && operation.ended_by(now).is_some()
+    })
+}
+
+/// Returns the median latency of the reader's reads, unless most of them failed.
+pub fn median_read(sites: &Sites, report: &ClusterReport<'_>) -> Option<Time> {
+    Median::of(sites, report)?.latency()
 }
 
 /// Returns the measure whose values [`sample`] gives.

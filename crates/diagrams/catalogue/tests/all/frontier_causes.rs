@@ -73,7 +73,7 @@ fn the_leader_alone_is_credited_only_if_no_replica_moves() {
     const LINK: &str = "frontier?x=write&y=lost&net=continents&in=iad.sea.dub&lead=sea\
                         &users=iad.dub.lon";
     let why = |link: &str| {
-        let reason = crate::helpers::measured(link).reason().expect(link);
+        let reason = measured(link).reason().expect(link);
         reason.text.replace('\u{a0}', " ")
     };
     // The two savings add up to nearly all of the gain, which is from 216 ms to 88 ms.
