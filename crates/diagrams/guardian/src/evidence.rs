@@ -187,10 +187,9 @@ impl Attempt {
         !self.is_harmless && self.taken_at().is_some_and(|at| self.lacks_evidence(at))
     }
 
-    /// Returns true if the attempt ends in a risky action, or leaves a request without an answer.
-    fn is_notable(&self) -> bool {
-        let is_last = self.request.is_some() && self.superseded.is_none();
-        if self.taken_at().is_some() { self.is_risky() } else { is_last }
+    /// Returns true if the attempt leaves a request without an answer.
+    fn is_failure(&self) -> bool {
+        self.request.is_some() && self.superseded.is_none() && self.taken_at().is_none()
     }
 
     fn add(&mut self, piece: Piece) {
@@ -209,6 +208,8 @@ pub struct Attempts {
     now: Time,
     /// The time of the last report that was read, if the record has more.
     cutoff: Option<Time>,
+    /// True if every request comes from a script or from the reader.
+    is_scripted: bool,
     /// The size of the part of the record that was read.
     size: [usize; 5],
 }
@@ -237,7 +238,7 @@ impl Attempts {
         };
         list.extend(requests::attempts(params, record, operations, until));
         machine::sort_by_key(&mut list, |attempt| attempt.began);
-        *self = Self { list, now: until, cutoff, size };
+        *self = Self { list, now: until, cutoff, is_scripted: params.is_manual(), size };
     }
 
     /// Returns true if the record has been read up to `now`.
@@ -260,7 +261,8 @@ impl Attempts {
         self.begun(now).filter(move |attempt| attempt.superseded.is_none_or(|at| now < at))
     }
 
-    /// Returns the attempt that the picture follows: the latest notable one, or else the latest.
+    /// Returns the attempt that the picture follows: the latest *notable* one, or else the latest.
+    /// A risky action is notable, and so is the failure of a scripted request.
     /// After a violation, the picture stays with the action at the time `blamed`, which the caption
     /// names, or else with the actions before the violation. If `follows_requests` is true, a later
     /// request takes their place.
@@ -270,7 +272,8 @@ impl Attempts {
         [violated, blamed]: [Option<Time>; 2],
         follows_requests: bool,
     ) -> Option<&Attempt> {
-        let notable = || self.current(now).filter(|attempt| attempt.is_notable());
+        let is_notable = |it: &&Attempt| it.is_risky() || self.is_scripted && it.is_failure();
+        let notable = || self.current(now).filter(is_notable);
         let is_past = |it: &&Attempt| violated.is_none_or(|at| it.ending(at).is_some());
         let latest = notable().find(|it| is_past(it) || follows_requests && it.request.is_some());
         let Some(latest) = latest else { return self.current(now).next() };

@@ -378,3 +378,13 @@ fn the_storage_shows_the_id_that_its_menu_uses_unless_it_has_a_name() {
     let named = picture(&mut run(&format!("{link}&names=E:Storage")), "lifecycle");
     assert!(named.lines().any(|it| it == "Storage"), "{named}");
 }
+
+#[test]
+fn a_holder_does_not_prepare_a_write_that_it_refuses() {
+    let link = "evidence?v=1&clock=monotonic&buffer=250ms&resend=on&pause=2s&renew=100ms&\
+                pace=manual&values=ordered&jitter=0%&timeout=100ms&tries=5&len=4s&loss=30%&\
+                seed=12&ev=ic1-1@0.56,ic3-1@2";
+    let cues = run(link).narration().cues;
+    let says = |words: &str| cues.iter().any(|it| it.text.contains(words));
+    assert!(says("at A was refused") && !says("A checks its lease"), "{cues:?}");
+}

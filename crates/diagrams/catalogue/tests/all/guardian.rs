@@ -322,6 +322,14 @@ fn a_write_whose_answer_is_on_its_way_is_not_blocked() {
 }
 
 #[test]
+fn an_elections_votes_are_no_evidence_for_a_refused_write() {
+    let link = "guardian?v=1&et=auto&lat=44ms&loss=29%&jitter=0%&clients=2&pace=manual&\
+                timeout=200ms&tries=5&values=ordered&homes=A.E&ev=tA@0.02,ic1-1@0.966";
+    let shown = attempts_at(link, 1_175);
+    assert!(shown.ends_with("2 of 3 required servers | blocked. E is not elected"), "{shown}");
+}
+
+#[test]
 fn a_write_whose_leader_crashes_has_an_unknown_outcome() {
     let shown = attempts_at(&format!("{SPLIT},xA@0.83"), 1_900);
     let expected = "1 of 3 required servers | outcome unknown. x = 2 not confirmed";

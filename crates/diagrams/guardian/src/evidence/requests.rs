@@ -12,7 +12,7 @@ use protocols::store::lock::Epoch;
 use protocols::store::reason::{Obstacle, Reason};
 use protocols::store::register::VersionedValue;
 use sim::Clock;
-use store_kit::cluster::{Circumstance, ClientOperation, Record};
+use store_kit::cluster::{Circumstance, ClientOperation, Failure, Record};
 
 /// The facts of a run that all its requests share.
 struct Context<'a> {
@@ -100,9 +100,7 @@ impl<'a> Request<'a> {
         }
         if let Some(outcome @ (Outcome::Refused | Outcome::Unknown)) = operation.ended_by(until) {
             let failure = recorded.failures().next_back().map(|(_, it)| it);
-            let refusal =
-                failure.and_then(|it| Some((it.at, it.node, remark(it.node, it.circumstance)?)));
-            request.fail(until, outcome, refusal);
+            request.fail(until, outcome, failure);
         }
         let mut list = request.attempts.list;
         for index in 1..list.len() {
@@ -147,10 +145,18 @@ impl<'a> Request<'a> {
         Some(attempt)
     }
 
-    /// Ends a request that has not succeeded. `refusal` is the reason why a server has not taken
-    /// up its last retry.
-    fn fail(&mut self, ended: Time, outcome: Outcome, refusal: Option<(Time, NodeId, Remark)>) {
-        let ending = if outcome == Outcome::Refused { Ending::Blocked } else { Ending::Unanswered };
+    /// Ends a request that has not succeeded, and whose last retry has met with `failure`.
+    fn fail(&mut self, ended: Time, outcome: Outcome, failure: Option<Failure>) {
+        let is_cut_off = failure.is_some_and(|it| match it.circumstance {
+            Circumstance::Obstacle(Obstacle::TooFewReplies(_, spare), silence) => {
+                !it.is_forwarded && silence.blocked.len() > spare.into()
+            }
+            _ => false,
+        });
+        let is_blocked = outcome == Outcome::Refused || is_cut_off;
+        let ending = if is_blocked { Ending::Blocked } else { Ending::Unanswered };
+        let refusal =
+            failure.and_then(|it| Some((it.at, it.node, remark(it.node, it.circumstance)?)));
         // A write keeps its evidence, because the refusal of a retry does not undo it.
         let keeps_evidence = is_write(self.operation.op) && self.attempts.list.len() > 1;
         if let Some((at, server, remark)) = refusal.filter(|_| !keeps_evidence) {

@@ -53,9 +53,18 @@ pub fn attempts(params: &Params, record: &Record) -> Vec<Attempt> {
                 let own = tallies.iter().rev().filter(|(it, _)| (it.0, it.1) == (node, value));
                 let own = own.map(|(_, index)| &attempts.list[*index]);
                 let best = own.max_by_key(|it| (!it.lacks_evidence(at), it.pieces.len()));
-                let Some((needed, votes)) = best.map(|it| (it.needed, it.pieces.clone())) else {
+                let Some((needed, mut votes)) = best.map(|it| (it.needed, it.pieces.clone()))
+                else {
                     continue;
                 };
+                // Votes that arrive together are handled one by one, so the last may be too late.
+                let enough = if params.on { needed } else { needed.min(params.quorum as usize) };
+                while votes.len() > enough
+                    && let Some(late) =
+                        votes.iter().rposition(|it| it.at == at && it.source != node.0)
+                {
+                    votes.remove(late);
+                }
                 ignored.insert(node);
                 let decision = attempts.begin(node, Act::Decide, needed);
                 (decision.pieces, decision.result) = (votes, value.into());
