@@ -71,6 +71,14 @@ impl Path {
         record.shared.requests.report(at, self.id, self.attempt, report);
     }
 
+    /// Records the circumstance in which the attempt waits, if that has changed.
+    fn wait(&mut self, at: Time, present: Option<Failure>, record: &mut Record) {
+        let summary = present.map(|it| (it.node, it.circumstance));
+        if std::mem::replace(&mut self.waiting, summary) != summary {
+            self.report(at, AttemptReport::Waiting(present.map(Box::new)), record);
+        }
+    }
+
     fn fail(&self, at: Time, failure: Failure, record: &mut Record) {
         self.report(at, AttemptReport::Failed(Box::new(failure)), record);
     }
@@ -160,11 +168,7 @@ impl Tracker {
                 && !paused.contains(it.node)
         };
         for path in self.paths.iter_mut().filter(|path| path.attempt > 1) {
-            let present = waiting(path).filter(lacks_replies);
-            let summary = present.map(|it| (it.node, it.circumstance));
-            if std::mem::replace(&mut path.waiting, summary) != summary {
-                path.report(at, AttemptReport::Waiting(present.map(Box::new)), record);
-            }
+            path.wait(at, waiting(path).filter(lacks_replies), record);
         }
     }
 
@@ -252,7 +256,13 @@ impl Tracker {
     }
 
     /// Notes a lost message between two servers, and the request that it serves, if any.
-    pub fn on_loss(&mut self, ends: [NodeId; 2], served: Option<OpId>, reason: LossReason) {
+    pub fn on_loss(
+        &mut self,
+        (at, ends): (Time, [NodeId; 2]),
+        served: Option<OpId>,
+        reason: LossReason,
+        record: &mut Record,
+    ) {
         for path in self.paths.iter_mut().filter(|path| served.is_none_or(|id| id == path.id)) {
             for [holder, peer] in [ends, [ends[1], ends[0]]] {
                 // A peer is not to blame for a message that found the holder down.
@@ -265,6 +275,10 @@ impl Tracker {
                         peer == ends[1] && self.down.contains(peer),
                     ));
                 }
+            }
+            // No step follows a loss, although it may explain a wait.
+            if let Some((node, Circumstance::Obstacle(obstacle, _))) = path.waiting {
+                path.wait(at, Some(path.blocked_by(obstacle, (at, node), self.paused)), record);
             }
         }
     }

@@ -206,7 +206,8 @@ impl<S: ObservableStore> RecordWriter<S> {
                 if let Some(reason) =
                     loss.filter(|_| S::message_kind(message) != MessageKind::Gossip)
                 {
-                    requests.on_loss([flight.from, flight.to], S::operation(message), reason);
+                    let (ends, served) = ([flight.from, flight.to], S::operation(message));
+                    requests.on_loss((at, ends), served, reason, &mut self.record);
                 }
                 S::relayed_operation(message)
             }
