@@ -1,6 +1,6 @@
 //! The main result of a store's run. It is decided once, and every text only puts it into words.
 
-use super::analysis::{ClientOperation, Tally, connectivity_at};
+use super::analysis::{ClientOperation, Tally};
 use super::config::Run;
 use super::elections::Elections;
 use super::explanation::explain_failure;
@@ -193,7 +193,7 @@ impl StoreFinding {
         run: &Run<S>,
         report: &ClusterReport<'_>,
     ) -> Option<Time> {
-        let is_cut = |at| connectivity_at(report.record, at).is_partitioned;
+        let is_cut = |at| report.record.connectivity_at(at).is_partitioned;
         let moment = self.moment(report)?;
         if !matches!(self, Self::NotAvailable(_)) || is_cut(moment) {
             return Some(moment);
@@ -357,14 +357,20 @@ fn length(text: &str) -> usize {
     plain.chars().count()
 }
 
-/// Returns true if the network has healed, and a request or an election has succeeded since.
+/// Returns true if the network has healed, and since then a request or an election has succeeded, or
+/// the replicas have caught up with their leader.
 fn has_recovered(report: &ClusterReport<'_>) -> bool {
-    let (heal, now) = (connectivity_at(report.record, report.now), report.now);
+    let (heal, now) = (report.record.connectivity_at(report.now), report.now);
     let is_later_success =
         |it: &ClientOperation| it.answered_by(now) && it.ended.is_some_and(|at| at > heal.at);
     let won_by = |at| Elections::of(report.record, at).won;
+    let is_catch_up = |&(healed, converged): &(Time, Option<Time>)| {
+        healed == heal.at && converged.is_some_and(|at| healed < at && at <= now)
+    };
     !heal.is_partitioned
-        && (report.operations().iter().any(is_later_success) || won_by(now) > won_by(heal.at))
+        && (report.operations().iter().any(is_later_success)
+            || won_by(now) > won_by(heal.at)
+            || report.leader_before(now).is_some() && report.record.heals.iter().any(is_catch_up))
 }
 
 /// Returns remarks on a request that has found no leader, if none has been elected at all.
