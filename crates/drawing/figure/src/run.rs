@@ -59,7 +59,19 @@ pub trait Run {
     fn remove_input(&mut self, index: usize);
     /// Returns the warnings that arose during the computation: interventions that had no effect,
     /// and limits that were hit.
-    fn warnings(&self, notation: &Self::Notation) -> Vec<Warning>;
+    fn warnings(&self, notation: &Self::Notation) -> Vec<Warning> {
+        let no_effect = |input: &InputOf<Self>| {
+            let code = format!("{}@{}", notation.write(input), notation.time_of(input));
+            Warning::remark("ev", tr!("{code} did nothing then."))
+        };
+        let mut warnings: Vec<Warning> = self.ineffective_inputs().iter().map(no_effect).collect();
+        if self.hit_limit() {
+            let (at, events) = (self.computed_until(), self.event_count());
+            let message = tr!("This run is too large: it stops at {at} s, after {events} events.");
+            warnings.push(Warning::remark("events", message));
+        }
+        warnings
+    }
     /// Returns the interventions that had no effect, with their times.
     fn ineffective_inputs(&self) -> &[InputOf<Self>] {
         &[]
@@ -308,20 +320,6 @@ impl<M: Machine, R: Recorder<M>> Run for SimRun<M, R> {
 
     fn remove_input(&mut self, index: usize) {
         self.timeline.remove_input(index);
-    }
-
-    fn warnings(&self, names: &NodeNames) -> Vec<Warning> {
-        let no_effect = |input: &Input| {
-            let code = format!("{}@{}", Notation::write(names, input), input.at);
-            Warning::remark("ev", tr!("{code} did nothing then."))
-        };
-        let mut warnings: Vec<Warning> = self.ineffective_inputs().iter().map(no_effect).collect();
-        if self.hit_limit() {
-            let (at, events) = (self.computed_until(), self.timeline.events());
-            let message = tr!("This run is too large: it stops at {at} s, after {events} events.");
-            warnings.push(Warning::remark("events", message));
-        }
-        warnings
     }
 
     fn ineffective_inputs(&self) -> &[Input] {

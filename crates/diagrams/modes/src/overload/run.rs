@@ -12,7 +12,6 @@ use figure::Fingerprint;
 use figure::run::Run;
 use i18n::tr;
 use machine::Time;
-use params::Warning;
 use sim::{Input, NodeNames};
 
 /// The largest number of events in a run, which bounds the memory for attempts and timers.
@@ -140,21 +139,6 @@ impl Run for LoadRun {
             inputs.remove(index);
             self.restart(inputs);
         }
-    }
-
-    fn warnings(&self, names: &NodeNames) -> Vec<Warning> {
-        let mut warnings = Vec::new();
-        for Input { at, intervention } in self.ineffective_inputs() {
-            let code = format!("{}@{at}", names.write(intervention));
-            let message = tr!("{code} did nothing then.");
-            warnings.push(Warning::remark("ev", message));
-        }
-        if self.hit_limit() {
-            let (at, events) = (self.computed_until(), self.event_count());
-            let message = tr!("This run is too large: it stops at {at} s, after {events} events.");
-            warnings.push(Warning::remark("events", message));
-        }
-        warnings
     }
 
     fn ineffective_inputs(&self) -> &[Input] {
