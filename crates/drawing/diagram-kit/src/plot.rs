@@ -1,7 +1,7 @@
 //! The axes and the direct labels of a large chart that needs no legend.
 
 use scene::chart::Axis;
-use scene::layout::{LabelRequest, place_labels};
+use scene::layout::LabelRequest;
 use scene::metrics::text_width;
 use scene::{Color, Point, Rect, Scene, Style, TextStyle};
 
@@ -143,7 +143,7 @@ impl Plot {
         let toward = Point::new(toward.x / gap, toward.y / gap);
         let label_rect = anchors.iter().find_map(|at| {
             let request = LabelRequest { at: *at, gap, toward, width, height };
-            place_labels(self.rect.inset(3.0, 3.0), &[request], &self.occupied)[0]
+            request.place(self.rect.inset(3.0, 3.0), &self.occupied)
         })?;
         if self.has_backdrops {
             scene.rect(label_rect, 4.0, Style::fill(Color::Surface));

@@ -3,7 +3,7 @@
 use crate::plot::Plot;
 use figure::panes::Label;
 use i18n::translate;
-use scene::layout::{LabelRequest, place_labels};
+use scene::layout::LabelRequest;
 use scene::metrics::text_width;
 use scene::{Color, Point, Rect, Scene, Style, TextStyle};
 
@@ -47,7 +47,7 @@ pub fn find_room(
     let mut tries = [10.0, 34.0, 70.0].iter().flat_map(|gap| anchors.iter().map(|at| (*at, *gap)));
     let (at, room) = tries.find_map(|(at, gap)| {
         let request = LabelRequest { at, gap, toward, width, height };
-        Some((at, place_labels(plot.rect.inset(2.0, 2.0), &[request], &plot.occupied)[0]?))
+        Some((at, request.place(plot.rect.inset(2.0, 2.0), &plot.occupied)?))
     })?;
     if room.distance(at) > 18.0 {
         let line = [at.toward(room.nearest(at), 6.0), room.nearest(at)];

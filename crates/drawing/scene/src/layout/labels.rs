@@ -19,6 +19,28 @@ pub struct LabelRequest {
 }
 
 impl LabelRequest {
+    /// Places the label inside `bounds` and clear of `taken`, or returns `None` if it fits nowhere.
+    ///
+    /// The search tries the preferred direction, then the other directions, and then all of them
+    /// farther out. Draw the label with `text_middle` at the centre of its rectangle.
+    #[must_use]
+    pub fn place(&self, bounds: Rect, taken: &[Rect]) -> Option<Rect> {
+        if self.width > bounds.w || self.height > bounds.h {
+            return None;
+        }
+        for gap in [self.gap, self.gap + self.height] {
+            for turn in TURNS {
+                let rect = moved_inside(self.candidate(turn, gap), bounds);
+                // Moving the label inside may have pushed it towards its object.
+                let keeps_gap = rect.distance(self.at) >= self.gap - TOLERANCE;
+                if keeps_gap && !taken.iter().any(|other| other.overlaps(rect)) {
+                    return Some(rect);
+                }
+            }
+        }
+        None
+    }
+
     /// Returns the label's rectangle in the direction `turn` eighths of a circle from the preferred
     /// one.
     fn candidate(&self, turn: i32, gap: f32) -> Rect {
@@ -38,45 +60,10 @@ impl LabelRequest {
     }
 }
 
-/// Places each label inside `bounds`, clear of `taken` and of the earlier labels.
-///
-/// The search tries the preferred direction, then the other directions, and then all of them
-/// farther out. A label that fits nowhere gets `None`. Draw a label with `text_middle` at the
-/// centre of its rectangle.
-#[must_use]
-pub fn place_labels(bounds: Rect, requests: &[LabelRequest], taken: &[Rect]) -> Vec<Option<Rect>> {
-    let mut taken = taken.to_vec();
-    requests
-        .iter()
-        .map(|request| {
-            let rect = first_free(bounds, request, &taken);
-            taken.extend(rect);
-            rect
-        })
-        .collect()
-}
-
 /// The rotations to try, in eighths of a circle from the preferred direction, smallest first.
 const TURNS: [i32; 8] = [0, 1, -1, 2, -2, 3, -3, 4];
 /// The rounding error that is ignored in a distance, in pixels.
 const TOLERANCE: f32 = 0.01;
-
-fn first_free(bounds: Rect, request: &LabelRequest, taken: &[Rect]) -> Option<Rect> {
-    if request.width > bounds.w || request.height > bounds.h {
-        return None;
-    }
-    for gap in [request.gap, request.gap + request.height] {
-        for turn in TURNS {
-            let rect = moved_inside(request.candidate(turn, gap), bounds);
-            // Moving the label inside may have pushed it towards its object.
-            let keeps_gap = rect.distance(request.at) >= request.gap - TOLERANCE;
-            if keeps_gap && !taken.iter().any(|other| other.overlaps(rect)) {
-                return Some(rect);
-            }
-        }
-    }
-    None
-}
 
 fn moved_inside(rect: Rect, bounds: Rect) -> Rect {
     let x = rect.x.min(bounds.right() - rect.w).max(bounds.x);
@@ -101,14 +88,10 @@ mod tests {
             width: 40.0,
             height: 14.0,
         };
-        assert_eq!(
-            place_labels(BOUNDS, &[request], &[]),
-            [Some(Rect::new(130.0, 76.0, 40.0, 14.0))]
-        );
-        let [first, second] = place_labels(BOUNDS, &[request, request], &[])[..] else {
-            panic!("two labels")
-        };
-        assert!(!first.unwrap().overlaps(second.unwrap()), "the second label moves aside");
+        let first = request.place(BOUNDS, &[]).unwrap();
+        assert_eq!(first, Rect::new(130.0, 76.0, 40.0, 14.0));
+        let second = request.place(BOUNDS, &[first]).unwrap();
+        assert!(!first.overlaps(second), "the second label moves aside");
     }
 
     #[test]
@@ -120,8 +103,8 @@ mod tests {
             width: 40.0,
             height: 14.0,
         };
-        assert_eq!(place_labels(BOUNDS, &[request], &[BOUNDS]), [None]);
-        assert_eq!(place_labels(BOUNDS, &[LabelRequest { width: 400.0, ..request }], &[]), [None]);
+        assert_eq!(request.place(BOUNDS, &[BOUNDS]), None);
+        assert_eq!(LabelRequest { width: 400.0, ..request }.place(BOUNDS, &[]), None);
     }
 
     proptest! {
@@ -135,10 +118,12 @@ mod tests {
                 })
                 .collect();
             let obstacle = Rect::new(100.0, 80.0, 50.0, 50.0);
-            let placed = place_labels(BOUNDS, &requests, &[obstacle]);
-            prop_assert_eq!(placed.len(), requests.len());
-            prop_assert!(placed[0].is_some() || requests[0].at.distance(obstacle.center()) < 80.0);
-            let placed: Vec<Rect> = placed.into_iter().flatten().collect();
+            let mut taken = vec![obstacle];
+            prop_assert!(requests[0].place(BOUNDS, &taken).is_some() || requests[0].at.distance(obstacle.center()) < 80.0);
+            for request in &requests {
+                taken.extend(request.place(BOUNDS, &taken));
+            }
+            let placed = &taken[1..];
             for (i, label) in placed.iter().enumerate() {
                 prop_assert!(BOUNDS.inset(-0.01, -0.01).covers(*label));
                 prop_assert!(!label.overlaps(obstacle));

@@ -6,6 +6,6 @@ mod lanes;
 mod ring;
 
 pub use boxes::Span;
-pub use labels::{LabelRequest, place_labels};
+pub use labels::LabelRequest;
 pub use lanes::{Lanes, TimeTick};
 pub use ring::{Ring, RingSlot, ring};

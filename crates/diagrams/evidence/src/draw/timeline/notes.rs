@@ -1,7 +1,7 @@
 //! Collects the timeline's notes, and draws them after all shapes, so that no line crosses them.
 
 use scene::label::is_free;
-use scene::layout::{LabelRequest, place_labels};
+use scene::layout::LabelRequest;
 use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, TextStyle};
 
@@ -56,11 +56,8 @@ impl Note {
             let width = text.lines().map(|line| text_width(line, font)).fold(0.0, f32::max);
             let height = text.lines().count() as f32 * font.line_height();
             let (gap, toward) = (self.object.w / 2.0 + GAP, Point::new(side, 0.0));
-            let rect = place_labels(
-                scene.bounds(),
-                &[LabelRequest { at, gap, toward, width, height }],
-                taken,
-            )[0]?;
+            let rect =
+                LabelRequest { at, gap, toward, width, height }.place(scene.bounds(), taken)?;
             let is_beside =
                 rect.center().distance(at.offset(side * (gap + width / 2.0), 0.0)) < 1.0;
             is_free(scene, rect).then_some((text, rect, is_beside))
