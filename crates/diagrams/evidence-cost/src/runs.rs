@@ -9,19 +9,14 @@ use super::diagram::cluster_config;
 use super::log::{Change, Detector, Log, Purpose};
 use super::params::{EvidenceKind, Params};
 use super::suspicions::PROXIES;
-use diagram_kit::batch::{AuxiliaryRun, Batch};
 use machine::{Machine, Ratio, Time};
 use protocols::detector::attestation::{Attestation, SUBJECT};
 use protocols::detector::estimate::Tuning;
 use protocols::detector::monitor::{HeartbeatMonitor, HeartbeatTopology, TICKS};
 use protocols::detector::swim::Swim;
-use protocols::store::lock::Lock;
-use sim::{Input, Intervention, Observer, Setup, SimEvent};
+use sim::{Input, Intervention, Observer, Setup, SimEvent, World};
+use store_kit::cluster::NetworkModel;
 use store_kit::cluster::param_groups::{Pace, Shape};
-use store_kit::cluster::{Cluster, NetworkModel};
-
-/// An auxiliary run.
-type Run<M> = AuxiliaryRun<(), M, Meter>;
 
 /// The number of lifetimes over which messages are counted.
 const COUNTED_LIFETIMES: u64 = 2;
@@ -64,10 +59,15 @@ impl Schedule {
         Self { interval, count_start, crash: count_start + counted, end }
     }
 
-    /// Builds the run that crashes the subject and measures by this schedule.
-    fn build_run<M: Machine>(self, kind: EvidenceKind, mut setup: Setup<M>) -> Run<M> {
+    /// Crashes the subject in the run of `setup`, and measures that run by this schedule.
+    fn measure<M: Detector>(
+        self,
+        kind: EvidenceKind,
+        mut setup: Setup<M>,
+        log: Option<Log>,
+    ) -> Meter {
         setup.inputs = vec![Input { at: self.crash, intervention: Intervention::Crash(SUBJECT) }];
-        AuxiliaryRun { key: (), setup, end: self.end, record: Meter::new(kind, self) }
+        Meter::of(kind, self, &setup, log)
     }
 }
 
@@ -85,8 +85,17 @@ struct Meter {
 }
 
 impl Meter {
-    fn new(kind: EvidenceKind, schedule: Schedule) -> Self {
-        Self { kind, schedule, sent: 0, detected: None, first_heartbeat: None, log: None }
+    /// Observes the run of `setup` until the end of the schedule.
+    fn of<M: Detector>(
+        kind: EvidenceKind,
+        schedule: Schedule,
+        setup: &Setup<M>,
+        log: Option<Log>,
+    ) -> Self {
+        let mut meter =
+            Self { kind, schedule, sent: 0, detected: None, first_heartbeat: None, log };
+        World::new(setup, &mut meter).run(setup, schedule.end, &mut meter);
+        meter
     }
 
     /// Returns the messages per second, and the time from the crash to its detection.
@@ -167,7 +176,7 @@ pub fn reply_times(params: &Params, kind: EvidenceKind) -> Option<[Time; 2]> {
 /// Returns the message rate and the time to detect a crash, for a kind of evidence at the lifetime
 /// in `params`. The time is `None` if the crash was not detected.
 pub fn measure(params: &Params, kind: EvidenceKind) -> (f64, Option<Time>) {
-    simulate(params, kind, (Ratio::ZERO, 0), false).result()
+    simulate(params, kind, (Ratio::ZERO, 0), None).result()
 }
 
 /// The log of a run, and its times.
@@ -183,7 +192,7 @@ pub struct Recording {
 /// Records the run of the selected kind and lifetime. Each `attempt` has another seed. Without `loss`,
 /// attempt 0 is the run of [`measure`].
 pub fn record(params: &Params, loss: Ratio, attempt: u64) -> Recording {
-    let meter = simulate(params, params.kind, (loss, attempt), true);
+    let meter = simulate(params, params.kind, (loss, attempt), Some(Log::default()));
     let Schedule { interval, crash, end, .. } = meter.schedule;
     let end = meter.result().1.map_or(end, |downtime| crash + downtime);
     Recording { log: meter.log.unwrap_or_default(), interval, crash, end }
@@ -193,25 +202,15 @@ fn simulate(
     params: &Params,
     kind: EvidenceKind,
     (loss, attempt): (Ratio, u64),
-    is_logged: bool,
+    log: Option<Log>,
 ) -> Meter {
     let params = &mut Params { kind, seed: Params::default().seed + attempt, ..params.clone() };
     params.network.loss = loss;
     match kind {
-        EvidenceKind::All | EvidenceKind::Ring | EvidenceKind::Swim => {
-            finish(heartbeat_run(params, kind), is_logged)
-        }
-        EvidenceKind::Lease => finish(lease_run(params), is_logged),
-        EvidenceKind::Reads | EvidenceKind::Certificate => {
-            finish(quorum_run(params, kind), is_logged)
-        }
+        EvidenceKind::All | EvidenceKind::Ring | EvidenceKind::Swim => heartbeat_run(params, log),
+        EvidenceKind::Lease => lease_run(params, log),
+        EvidenceKind::Reads | EvidenceKind::Certificate => quorum_run(params, log),
     }
-}
-
-fn finish<M: Detector>(mut run: Run<M>, is_logged: bool) -> Meter {
-    let unmeasured = Meter::new(run.record.kind, Schedule::default());
-    run.record.log = is_logged.then(Log::default);
-    Batch::new([run]).work(u32::MAX).map_or(unmeasured, |run| run.record)
 }
 
 fn setup<M: Machine>(params: &Params, machine: M) -> Setup<M> {
@@ -219,10 +218,10 @@ fn setup<M: Machine>(params: &Params, machine: M) -> Setup<M> {
     Setup::new(machine, nodes, params.seed, params.network.network(nodes, 0))
 }
 
-/// Builds a run of heartbeats, on a ring or all to all, in which the processes also run SWIM.
-fn heartbeat_run(params: &Params, kind: EvidenceKind) -> Run<HeartbeatMonitor> {
+/// Measures a run of heartbeats, on a ring or all to all, in which the processes also run SWIM.
+fn heartbeat_run(params: &Params, log: Option<Log>) -> Meter {
     let period = interval(params);
-    let is_ring = kind == EvidenceKind::Ring;
+    let is_ring = params.kind == EvidenceKind::Ring;
     let monitor = HeartbeatMonitor {
         nodes: params.replicas as u8,
         tuning: Tuning { interval: period, timeout: params.lifetime, phi_milli: 8_000 },
@@ -232,26 +231,28 @@ fn heartbeat_run(params: &Params, kind: EvidenceKind) -> Run<HeartbeatMonitor> {
     };
     // Each process starts at a random time in the first interval. A short run with the same seed
     // finds the subject's start.
-    let record = Meter::new(EvidenceKind::All, Schedule::default());
-    let pilot_run = AuxiliaryRun { key: (), setup: setup(params, monitor), end: period, record };
-    let first_heartbeat = finish(pilot_run, false).first_heartbeat;
-    Schedule::new(params, first_heartbeat.unwrap_or(period), period)
-        .build_run(kind, setup(params, monitor))
+    let (setup, pilot) = (setup(params, monitor), Schedule { end: period, ..Schedule::default() });
+    let first_heartbeat = Meter::of(EvidenceKind::All, pilot, &setup, None).first_heartbeat;
+    Schedule::new(params, first_heartbeat.unwrap_or(period), period).measure(
+        params.kind,
+        setup,
+        log,
+    )
 }
 
-/// Builds a run of quorum reads or certificates.
-fn quorum_run(params: &Params, kind: EvidenceKind) -> Run<Attestation> {
+/// Measures a run of quorum reads or certificates.
+fn quorum_run(params: &Params, log: Option<Log>) -> Meter {
     let (period, lifetime) = (interval(params), params.lifetime);
-    let signed = kind == EvidenceKind::Certificate;
+    let signed = params.kind == EvidenceKind::Certificate;
     let machine = Attestation { nodes: params.replicas as u8, interval: period, lifetime, signed };
-    Schedule::new(params, Time::ZERO, period).build_run(kind, setup(params, machine))
+    Schedule::new(params, Time::ZERO, period).measure(params.kind, setup(params, machine), log)
 }
 
-/// Builds the main run with idle clients, so that only the lock causes messages.
-fn lease_run(params: &Params) -> Run<Cluster<Lock>> {
+/// Measures the main run with idle clients, so that only the lock causes messages.
+fn lease_run(params: &Params, log: Option<Log>) -> Meter {
     let mut params = params.clone();
     params.clients.pace = Pace::Manual;
     let config = cluster_config(&params);
     let schedule = Schedule::new(&params, Time::ZERO, config.server.tick_interval());
-    schedule.build_run(EvidenceKind::Lease, config.trial((), schedule.end).setup)
+    schedule.measure(EvidenceKind::Lease, config.trial((), schedule.end).setup, log)
 }

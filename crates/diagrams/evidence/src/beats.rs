@@ -25,9 +25,8 @@ pub fn show_requests(
 ) {
     for &at in arrivals {
         let mut earlier = report.record.messages.sent_during(Time::ZERO, at).iter();
-        let has_arrived = |it: &&LoggedMessage| {
-            it.to == params.storage() && it.ended == Some(at) && it.loss.is_none()
-        };
+        let has_arrived =
+            |it: &&LoggedMessage| (it.to, it.arrival()) == (params.storage(), Some(at));
         let Some(request) = earlier.rfind(has_arrived) else { continue };
         let begun = cues.iter_mut().filter(|cue| !cue.is_optional && cue.at <= request.sent);
         let Some(cue) = begun.max_by_key(|cue| cue.at) else { continue };

@@ -106,29 +106,6 @@ fn store(params: &Params) -> Store {
     Store::Levels(levels)
 }
 
-/// Returns the configuration of the run.
-fn cluster_config(params: &Params) -> ClusterConfig<'_, Store> {
-    let drift = params.drift.as_ppm().cast_signed();
-    // The worst case: a holder's clock runs slow, and the clock that grants its lease runs fast.
-    let holders = if params.checks == Validator::Leader { 1 } else { params.replicas };
-    let clock =
-        |node| Clock { rate_ppm: if node < holders { -drift } else { drift }, ..Clock::default() };
-    // The process after the replicas is the lock service, if there is one.
-    let clocks = (0..=params.replicas).map(clock).collect();
-    ClusterConfig {
-        server: store(params),
-        servers: params.servers(),
-        network: params,
-        faults: &params.faults,
-        clients: &params.clients,
-        clocks,
-        begin: params.network.latency * 8,
-        has_initial_write: false,
-        length: params.length,
-        seed: params.seed,
-    }
-}
-
 impl ClusterDiagram for Evidence {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
@@ -157,11 +134,31 @@ impl ClusterDiagram for Evidence {
     }
 
     fn config(params: &Params) -> ClusterConfig<'_, Store> {
-        cluster_config(params)
+        let drift = params.drift.as_ppm().cast_signed();
+        // The worst case: a holder's clock runs slow, and the clock that grants its lease runs fast.
+        let holders = if params.checks == Validator::Leader { 1 } else { params.replicas };
+        let clock = |node| Clock {
+            rate_ppm: if node < holders { -drift } else { drift },
+            ..Clock::default()
+        };
+        // The process after the replicas is the lock service, if there is one.
+        let clocks = (0..=params.replicas).map(clock).collect();
+        ClusterConfig {
+            server: store(params),
+            servers: params.servers(),
+            network: params,
+            faults: &params.faults,
+            clients: &params.clients,
+            clocks,
+            begin: params.network.latency * 8,
+            has_initial_write: false,
+            length: params.length,
+            seed: params.seed,
+        }
     }
 
     fn build_run(params: &Params, inputs: Vec<Input>, events: u64) -> Run<Store> {
-        pause::build_run(&cluster_config(params), params.pause, inputs, events)
+        pause::build_run(&Self::config(params), params.pause, inputs, events)
     }
 
     fn measure(params: &Params) -> Measure {
@@ -228,7 +225,7 @@ impl ClusterDiagram for Evidence {
                 act.map(|action| (action.at, tr!("Go to this action"))).into_iter().collect()
             }
             Some(EvidenceTarget::Lease(id)) => {
-                self.ledger.evidence.get(id).map_or_else(Vec::new, |lease| {
+                self.ledger.evidence.get(id).map_or_default(|lease| {
                     let ended = lease.end_time().map(|ended| (ended, tr!("Go to its end")));
                     [(lease.granted_at, tr!("Go to its grant"))].into_iter().chain(ended).collect()
                 })
@@ -238,7 +235,7 @@ impl ClusterDiagram for Evidence {
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
-        let names = cluster_config(params).names();
+        let names = Self::config(params).names();
         let lock_service = NodeId(params.replicas as u8);
         let Some(RunTarget::Process(name)) = target.decode() else { return Vec::new() };
         let Some(node) = process_named(names, name) else { return Vec::new() };

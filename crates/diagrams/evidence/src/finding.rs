@@ -115,8 +115,8 @@ pub fn lease_in_use(ledger: &Ledger, replica: NodeId, at: Time) -> Option<(&Evid
 
 /// Returns true if the holder of one of the leases is paused at the time `at`, and so cannot act.
 fn is_either_paused(report: &ClusterReport<'_>, leases: [Evidence; 2], at: Time) -> bool {
-    let outages = report.record.outages(at + Time::us(1));
-    outages.iter().any(|it| leases.iter().any(|lease| it.covers(lease.holder, at)))
+    let stopped = report.record.paused_at(at).union(report.record.down_at(at));
+    leases.iter().any(|lease| stopped.contains(lease.holder))
 }
 
 fn safeguard(params: &Params, ledger: &Ledger, now: Time) -> Safeguard {

@@ -24,7 +24,7 @@ impl LateAppend {
         let messages = report.record.messages.sent_during(Time::ZERO, report.now);
         messages.iter().rev().find_map(|message| {
             let Purpose::Copy(value) = message.purpose else { return None };
-            let at = message.ended.filter(|at| *at <= report.now && message.loss.is_none())?;
+            let at = message.arrival().filter(|at| *at <= report.now)?;
             let mut terms = ledger.evidence.iter().filter(|it| it.granted_at <= message.sent);
             let latest = terms.next_back().filter(|it| it.holder == message.to)?;
             let term = *terms.rfind(|it| it.holder == message.from && it.epoch < latest.epoch)?;

@@ -143,11 +143,6 @@ impl<'a> LeaseOutcome<'a> {
         figure::sentences(&tr!("{holder}'s pause of {pause} outlasts its lease."), &effect)
     }
 
-    fn lost_preparation(&self, index: usize) -> Option<Cause> {
-        let ClusterAt { params, report, .. } = &self.at;
-        failure::lost_preparation(params, report, &report.operations()[index])
-    }
-
     /// Describes a run without a late action that leaves the request with this index unanswered.
     fn unanswered_headline(&self, index: usize, safeguard: Safeguard) -> Headline {
         let request = failure::describe(&self.at.report, &self.at.report.operations()[index]);
@@ -160,7 +155,8 @@ impl<'a> LeaseOutcome<'a> {
 
     /// Returns the title and the sentence of a run without a test.
     fn describe(&self, hindrance: Hindrance) -> (&'static str, String) {
-        let (params, replica) = (self.at.params, marked(pause::REPLICA));
+        let ClusterAt { params, report, .. } = &self.at;
+        let (requests, replica) = (report.operations(), marked(pause::REPLICA));
         match hindrance {
             Hindrance::DownAtPause => (
                 tr!("A crash prevents the pause"),
@@ -200,9 +196,10 @@ impl<'a> LeaseOutcome<'a> {
                      not have both when its pause began."
                 ),
             ),
-            Hindrance::NoWriteInPause(index) if let Some(loss) = self.lost_preparation(index) => {
-                let write = &self.at.report.operations()[index];
-                let result = failure::describe(&self.at.report, write);
+            Hindrance::NoWriteInPause(index)
+                if let Some(loss) = failure::lost_preparation(params, report, &requests[index]) =>
+            {
+                let result = failure::describe(report, &requests[index]);
                 (tr!("The first write failed"), figure::sentences(&result, &loss.sentence))
             }
             Hindrance::NoWriteInPause(_) => (

@@ -59,10 +59,9 @@ pub fn impossible_regions(params: &Params, ends: [f64; 2]) -> Vec<Bound> {
     let proved = FrontierTarget::ProvedBound;
     match axes {
         [Axis::Read, Axis::Write] | [Axis::Write, Axis::Read] => {
-            let ms = |time: machine::Time| time.as_us() as f64 / 1_000.0;
-            let uncertainty = ms(settings.jitter.of(sites.max_client_delay() * 2));
+            let uncertainty = settings.jitter.of(sites.max_client_delay() * 2).as_ms_f64();
             let floors = axes.map(|axis| uncertainty / if axis == Axis::Read { 4.0 } else { 2.0 });
-            let light = sites.at_light_speed().map_or(0.0, |sites| ms(sites.max_client_delay()));
+            let light = sites.at_light_speed().map_or(0.0, |it| it.max_client_delay().as_ms_f64());
             vec![
                 bound(sum_below(latency_bound_ms(params)), None, proved, MESSAGE),
                 bound(either_below(floors), None, FrontierTarget::UncertaintyBound, UNCERTAINTY),

@@ -233,7 +233,8 @@ fn readings(run: &DesignRun) -> [Reading; AXES] {
     let ended_reads =
         recorder.stale_reads().into_iter().filter(|read| period.has_ended(&ops[read.read]));
     let longest_lag = ended_reads.map(|read| read.lag).max();
-    let staleness_ms = period.has_answered_all_clients(false).then(|| longest_lag.map_or(0.0, ms));
+    let staleness_ms =
+        period.has_answered_all_clients(false).then(|| longest_lag.map_or(0.0, Time::as_ms_f64));
     let ReplicaRequirements { writes, reads, honest } =
         store::replica_requirements(&machine.server);
     let [slowest_read, slowest_write] = [false, true].map(|writes| period.slowest(writes));
@@ -285,7 +286,7 @@ impl Period<'_> {
     pub fn slowest(&self, writes: bool) -> Reading {
         // A request that failed counts as having taken at least the whole timeout.
         if self.requests(writes).any(|op| op.end != OpStatus::Ok && self.has_ended(op)) {
-            return (ms(self.timeout), Coverage::LowerBound);
+            return (self.timeout.as_ms_f64(), Coverage::LowerBound);
         }
         let slowest = self.answered(writes).filter_map(|op| Some(op.ended? - op.invoked)).max();
         let Some(slowest) = slowest.filter(|_| self.has_answered_all_clients(writes)) else {
@@ -294,14 +295,10 @@ impl Period<'_> {
         // The period ends in the middle of some requests. Only one that is overdue matters.
         let pending = self.requests(writes).filter(|op| !self.has_ended(op));
         match pending.map(|op| self.until - op.invoked).max() {
-            Some(waited) if waited > slowest * 2 => (ms(waited), Coverage::LowerBound),
-            _ => (ms(slowest), Coverage::Complete),
+            Some(waited) if waited > slowest * 2 => (waited.as_ms_f64(), Coverage::LowerBound),
+            _ => (slowest.as_ms_f64(), Coverage::Complete),
         }
     }
-}
-
-fn ms(time: Time) -> f64 {
-    time.as_us() as f64 / 1_000.0
 }
 
 fn is_write(op: &Op<RegisterOp>) -> bool {

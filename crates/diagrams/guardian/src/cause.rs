@@ -43,7 +43,7 @@ pub fn find(params: &Params, report: &ClusterReport<'_>, pair: &Pair) -> Option<
     let since = verdict.since.filter(|_| verdict.status == VerdictStatus::Violated)?;
     let attempts = pair.attempts(params.on);
     let case = Case { report, attempts, since };
-    let mut events = report.record.events.iter().take_while(|event| event.at <= case.since);
+    let mut events = report.record.events_until(since).iter();
     // A lost disk can violate an invariant whether or not the run has the mechanism.
     if !attempts.covers(case.since) || events.any(|it| it.kind == EventKind::Restarted(true)) {
         return None;

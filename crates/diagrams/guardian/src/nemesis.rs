@@ -63,7 +63,7 @@ pub struct Nemesis {
 /// Executes a run with injected faults. Returns the interventions, and the time of the violation if
 /// there was one.
 pub fn attack(params: &Params) -> (Vec<Input>, Option<Time>) {
-    let Nemesis { trigger, one_in, fault, duration_ms } = chain::of(params.guard).nemesis;
+    let nemesis @ Nemesis { trigger, one_in, .. } = chain::of(params.guard).nemesis;
     // The inverted seed gives different random numbers from those of the run itself.
     let mut rng = Rng::new(!params.seed);
     let mut probe = Probe::new(params, requests(params, &mut rng));
@@ -83,27 +83,9 @@ pub fn attack(params: &Params) -> (Vec<Input>, Option<Time>) {
         if !is_running {
             break;
         }
-        if let Some(node) = victim.take() {
-            let mut at = next_millisecond(probe.world.now());
-            let mut side = NodeSet::from_iter([node]);
-            let mut removed = node;
-            if matches!(fault, Fault::Remove) {
-                let removed_rank = rng.below(u32::from(servers) - 1) as u8;
-                // Counts cyclically through the servers other than the leader, `node`.
-                let follower = |rank: u8| NodeId((node.0 + 1 + rank % (servers - 1)) % servers);
-                removed = follower(removed_rank);
-                if rng.below(2) == 0 {
-                    side.insert(follower(removed_rank + 1));
-                } else {
-                    // Two round trips give the leader time to commit an entry.
-                    at += params.network.latency * 4;
-                }
-            }
-            fault.schedule(
-                Victims { node, side, removed, servers },
-                (at, at + Time::ms(duration_ms.into())),
-                &mut probe.setup.inputs,
-            );
+        if let Some(node) = victim {
+            let at = next_millisecond(probe.world.now());
+            nemesis.schedule(params, (at, node), &mut rng, &mut probe.setup.inputs);
         }
     }
     let violation_time = probe.finish();
@@ -148,52 +130,51 @@ impl Trigger {
     }
 }
 
-/// The servers that a fault affects.
-#[derive(Clone, Copy)]
-struct Victims {
-    /// The server that triggered the fault.
-    node: NodeId,
-    /// The servers on its side of a partition.
-    side: NodeSet,
-    /// The server that [`Fault::Remove`] removes.
-    removed: NodeId,
-    /// The number of servers.
-    servers: u8,
-}
-
-impl Fault {
-    /// Inserts the interventions that begin and end the fault, keeping `inputs` in time order.
+impl Nemesis {
+    /// Inserts the interventions that begin and end a fault at `node`, keeping `inputs` in time order.
     fn schedule(
         self,
-        Victims { node, side, removed, servers }: Victims,
-        (from, to): (Time, Time),
+        params: &Params,
+        (mut from, node): (Time, NodeId),
+        rng: &mut Rng,
         inputs: &mut Vec<Input>,
     ) {
+        let (servers, mut side) = (params.replicas as u8, NodeSet::from_iter([node]));
+        let removed = matches!(self.fault, Fault::Remove).then(|| {
+            let removed_rank = rng.below(u32::from(servers) - 1) as u8;
+            // Counts cyclically through the servers other than the leader, `node`.
+            let follower = |rank: u8| NodeId((node.0 + 1 + rank % (servers - 1)) % servers);
+            if rng.below(2) == 0 {
+                side.insert(follower(removed_rank + 1));
+            } else {
+                // Two round trips give the leader time to commit an entry.
+                from += params.network.latency * 4;
+            }
+            follower(removed_rank)
+        });
+        let to = from + Time::ms(self.duration_ms.into());
         let mut add = |at, intervention| {
             let index = inputs.iter().take_while(|input| input.at <= at).count();
             inputs.insert(index, Input { at, intervention });
         };
         let next = NodeId((node.0 + 1) % servers);
-        match self {
-            Self::Isolate | Self::Remove => {
+        match self.fault {
+            Fault::Isolate | Fault::Remove => {
                 add(from, Intervention::Heal);
                 add(from, Intervention::Partition(vec![side]));
-                if matches!(self, Self::Remove) {
-                    let code = AdminRequest { action: AdminAction::Remove, server: removed }.code();
+                if let Some(server) = removed {
+                    let code = AdminRequest { action: AdminAction::Remove, server }.code();
                     add(from, Intervention::Command { node, code });
                 }
                 add(to, Intervention::Heal);
             }
-            Self::CutLink => {
+            Fault::CutLink => {
                 add(from, Intervention::CutLink(node, next));
                 add(to, Intervention::HealLink(node, next));
             }
-            Self::Crash | Self::Outage => {
-                let crashed = if matches!(self, Self::Crash) {
-                    NodeSet::from_iter([node])
-                } else {
-                    NodeSet::first(servers.into())
-                };
+            Fault::Crash | Fault::Outage => {
+                let is_outage = matches!(self.fault, Fault::Outage);
+                let crashed = if is_outage { NodeSet::first(servers.into()) } else { side };
                 for node in crashed.iter() {
                     add(from, Intervention::Crash(node));
                     add(to, Intervention::Restart { node, wiped: false });

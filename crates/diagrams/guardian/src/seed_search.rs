@@ -144,8 +144,7 @@ impl SeedSearch {
         let (seed, total) = (shrinker.counterexample.seed, shrinker.counterexample.inputs.len());
         if shrinker.from < total {
             let mut inputs = shrinker.counterexample.inputs.clone();
-            (shrinker.from..total.min(shrinker.from + shrinker.count))
-                .for_each(|_| _ = inputs.remove(shrinker.from));
+            inputs.drain(shrinker.from..total.min(shrinker.from + shrinker.count));
             let mut probe = Probe::new(&Params { seed, ..self.stress.clone() }, inputs);
             match probe.finish() {
                 Some(at) => {

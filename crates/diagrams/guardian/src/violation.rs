@@ -44,19 +44,17 @@ pub fn subject(guard: Guard, reports: &[Option<ClusterReport<'_>>]) -> [Wording;
 
 /// Returns the threat behind a violation at `since` that did not need the example's fault.
 fn unusual_threat(guard: Guard, report: &ClusterReport<'_>, since: Time) -> Option<Wording> {
-    let (mut changes, mut events) =
-        (report.record.connectivity_changes.iter(), report.record.events.iter());
+    let mut changes = report.record.connectivity_changes.iter();
+    let mut events = report.record.events_until(since).iter();
     match guard {
         Guard::Majority if !changes.any(|it| it.at <= since && it.is_partitioned) => Some([
             tr!(const "Servers compete to lead"),
             tr!(const "A server starts an election without having heard from the others."),
         ]),
-        Guard::Fencing if !events.any(|it| it.at <= since && it.kind == EventKind::Paused) => {
-            Some([
-                tr!(const "A lease expires unnoticed"),
-                tr!(const "A holder still acts after its lease has expired."),
-            ])
-        }
+        Guard::Fencing if !events.any(|it| it.kind == EventKind::Paused) => Some([
+            tr!(const "A lease expires unnoticed"),
+            tr!(const "A holder still acts after its lease has expired."),
+        ]),
         _ => None,
     }
 }
@@ -123,14 +121,8 @@ pub fn is_split(verdict: &Verdict) -> bool {
 /// Returns the server whose election violated the invariant, if an election did.
 pub fn wrong_leader(verdict: &Verdict, report: &ClusterReport<'_>) -> Option<NodeId> {
     let at = verdict.since.filter(|_| is_split(verdict) || verdict.id == LEADER_COMPLETENESS.id)?;
-    let mut events = report.record.events.iter();
-    Some(
-        events
-            .rfind(|it| {
-                it.at == at && matches!(it.kind, EventKind::Noted(StoreEvent::BecameLeader(_)))
-            })?
-            .node,
-    )
+    let mut events = report.record.events_at(at).iter();
+    Some(events.rfind(|it| matches!(it.kind, EventKind::Noted(StoreEvent::BecameLeader(_))))?.node)
 }
 
 /// Returns true if a verdict is about the logs, which the main picture does not show.

@@ -7,7 +7,7 @@
 //! few integers, and [`cost`] turns them into a [`Cost`].
 
 use super::curve::ROWS;
-use super::diagram::{self, Store};
+use super::diagram::{self, Latency, Store};
 use super::params::{AckPolicy, ConsistencyLevel, Params, Settings, WritePath};
 use super::transactions::{self, PairHistory};
 use consistency::analysis::statistics::percentile;
@@ -24,7 +24,7 @@ use params::Parameters;
 use protocols::store::client::System;
 use protocols::store::txn::Transactions;
 use store_kit::cluster::param_groups::{Clients, Faults, Pace, Partition};
-use store_kit::cluster::{ClusterConfig, HistoryRecorder, Trial};
+use store_kit::cluster::{ClusterConfig, ClusterDiagram, HistoryRecorder, Trial};
 use store_kit::geography::Sites;
 use store_kit::setups;
 
@@ -211,19 +211,13 @@ impl Job {
     /// Simulates at most `events` events. Returns the measured values if the run has ended.
     fn work(&mut self, params: &Params, events: u32) -> Option<Vec<u64>> {
         let (run_strategy, history) = match self {
-            Self::Store(batch) => {
-                batch.work(events).map(|finished| (finished.key, finished.record))?
-            }
+            Self::Store(batch) => batch.work(events).map(|run| (run.key, run.record))?,
             Self::Transactions(batch) => {
-                batch.work(events).map(|finished| (finished.key, finished.record.recorder))?
+                batch.work(events).map(|run| (run.key, run.record.recorder))?
             }
         };
-        let mut values = Vec::new();
-        for strategy in Strategy::all().filter(|strategy| strategy.measured_with() == run_strategy)
-        {
-            values.extend(measure(params, strategy, &history));
-        }
-        Some(values)
+        let measured = Strategy::all().filter(|it| it.measured_with() == run_strategy);
+        Some(measured.flat_map(|strategy| measure(params, strategy, &history)).collect())
     }
 }
 
@@ -282,7 +276,7 @@ impl Costs {
         let strategies =
             Strategy::all().filter(|strategy| Some(strategy.measured_with()) == run_strategy);
         for (strategy, values) in strategies.zip(values.as_chunks::<VALUES_PER_STRATEGY>().0) {
-            self.rows.push(cost(&self.params, strategy, values));
+            self.rows.push(cost(&self.params, strategy, *values));
         }
     }
 
@@ -363,15 +357,10 @@ fn trial(strategy: Strategy, params: &Params) -> Trial<Strategy, Store> {
     let faults = Faults { partition: Partition::None, ..settings.faults };
     let config = ClusterConfig {
         server: diagram::store(&settings, sites),
-        servers: sites.servers.len() as u64,
-        network: sites,
         faults: &faults,
         clients: &clients,
-        clocks: Vec::new(),
-        begin,
-        has_initial_write: false,
         length: end,
-        seed: settings.seed,
+        ..Latency::config(params)
     };
     config.trial(strategy, end)
 }
@@ -387,6 +376,7 @@ fn measure(
     let servers = sites.servers.len();
     let latencies = |client: usize| {
         let process = (servers + client) as u32;
+        let is_write = |op: &Op<RegisterOp>| matches!(op.data, RegisterOp::Write(_));
         recorder.latencies(|op| op.process == process && is_write(op) == strategy.writes())
     };
     let median = |times: &[Time]| percentile(times, Ratio::percent(50));
@@ -401,13 +391,12 @@ fn measure(
 }
 
 /// Combines the values from [`measure`] with the closed forms.
-fn cost(params: &Params, strategy: Strategy, values: &[u64]) -> Cost {
+fn cost(params: &Params, strategy: Strategy, values: [u64; VALUES_PER_STRATEGY]) -> Cost {
     const HOLDS: u64 = VerdictStatus::Holds as u64;
     const VIOLATED: u64 = VerdictStatus::Violated as u64;
 
     let sites = params.texts.sites();
-    let [p50, p99, lowest, highest, status_code, operations] =
-        std::array::from_fn(|index| values[index]);
+    let [p50, p99, lowest, highest, status_code, operations] = values;
     let decode_time = |encoded: u64| encoded.checked_sub(1).map(Time::us);
     let property = checked_property(strategy, &strategy.measured_with().settings(&params.values));
     let status = match status_code {
@@ -432,10 +421,6 @@ fn cost(params: &Params, strategy: Strategy, values: &[u64]) -> Cost {
         }),
         check: (status, description),
     }
-}
-
-fn is_write(op: &Op<RegisterOp>) -> bool {
-    matches!(op.data, RegisterOp::Write(_))
 }
 
 /// Returns the level's session guarantee, if it has one that a history can violate.

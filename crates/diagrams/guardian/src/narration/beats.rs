@@ -16,10 +16,9 @@ use store_kit::cluster::{ClientOperation, EventKind, LoggedMessage, Purpose, Sto
 impl<'a> NarratedRun<'a> {
     /// Returns the key messages among `messages`. One that waits for a paused server does not move.
     fn keys(&self, messages: &[&LoggedMessage]) -> Vec<KeyMessage> {
-        let events = &self.report.record.events;
         let has_waited = |it: &LoggedMessage| {
-            let mut resumes = events.iter().filter(|event| event.kind == EventKind::Resumed);
-            resumes.any(|event| (event.node, Some(event.at)) == (it.to, it.ended))
+            let events = it.ended.map_or_default(|at| self.report.record.events_at(at));
+            events.iter().any(|event| event.node == it.to && event.kind == EventKind::Resumed)
         };
         messages.iter().filter(|it| !has_waited(it)).filter_map(|it| it.key_message()).collect()
     }
@@ -155,13 +154,12 @@ impl<'a> NarratedRun<'a> {
     /// Returns the terms and the ids of the servers that act as leaders at `at`, in order of election.
     pub(super) fn leaders(&self, at: Time) -> Vec<(u32, NodeId)> {
         let mut leaders = Vec::new();
-        for event in self.report.record.events.iter().take_while(|event| event.at <= at) {
+        for event in self.report.record.events_until(at) {
             match event.kind {
                 EventKind::Noted(StoreEvent::BecameLeader(term)) => {
-                    leaders.push((term, event.node))
+                    leaders.push((term, event.node));
                 }
-                EventKind::Noted(StoreEvent::SteppedDown)
-                | EventKind::Noted(StoreEvent::Deposed(..))
+                EventKind::Noted(StoreEvent::SteppedDown | StoreEvent::Deposed(..))
                 | EventKind::Crashed => {
                     leaders.retain(|(_, id)| *id != event.node);
                 }
