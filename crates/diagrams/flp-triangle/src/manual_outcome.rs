@@ -8,11 +8,11 @@ use super::protocol::Protocol;
 use super::report::ReportInput;
 use super::text;
 use diagram_kit::agreement::notation::bit;
-use diagram_kit::agreement::{DECIDED, SketchedConsensus as _, headline_without_survivors};
+use diagram_kit::agreement::{DECIDED, SketchedConsensus as _, actor, headline_without_survivors};
 use diagram_kit::parts::text::{paragraph, series};
 use figure::names::node::marked;
 use figure::run::Run as _;
-use figure::{Cause, Cure, Explanation, Headline, Outcome, OutcomeKind, Reason, RunTarget, Tone};
+use figure::{Cause, Cure, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone};
 use i18n::tr;
 use machine::{NodeSet, Time};
 
@@ -128,8 +128,8 @@ impl Outcome for ManualOutcome<'_> {
     }
 
     fn reason(&self) -> Option<Reason> {
-        let processes = NodeSet::first(self.report.record().proposals.len()).iter();
-        let targets = processes.map(|it| RunTarget::Process(&it.to_string()).into()).collect();
+        let targets =
+            NodeSet::first(self.report.record().proposals.len()).iter().map(actor).collect();
         if let Some(Explanation { cause, .. }) = self.explanation() {
             return Some(Reason::new("chosen-twice", cause, targets));
         }

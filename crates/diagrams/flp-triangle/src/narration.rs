@@ -142,17 +142,10 @@ impl ReportInput<'_> {
         else {
             return None;
         };
-        let events = self.record().events_until(self.now).iter();
-        let mut own = events.filter(|it| it.node == flight.to && it.at > lost);
-        let next_round = EventKind::Noted(Note::EnteredRound(round + 1));
-        let at = own.clone().find(|it| it.kind == next_round)?.at;
-        let value = own.find_map(|it| match it.kind {
-            EventKind::Noted(Note::Flipped(value)) if it.at == at => Some(value),
-            _ => None,
-        })?;
-        let name = marked(flight.to);
-        let text = tr!("{name} hears of no majority in time, and falls back to {value}.");
-        Some(Cue::new(CueKind::NewRound, at, text).about([actor(flight.to)]))
+        let own =
+            || self.record().notes_until(self.now).filter(|it| it.1 == flight.to && it.0 > lost);
+        let (at, ..) = own().find(|it| *it.2 == Note::EnteredRound(round + 1))?;
+        own().filter(|it| it.0 == at).find_map(|it| fallback(CueKind::NewRound, it))
     }
 
     /// Narrates the first random loss, and the first that a fallback follows. If the run stalls, its
@@ -238,18 +231,10 @@ impl ReportInput<'_> {
         ];
         let Some(recurrence) = record.recurrence else { return cues };
         let (at, (_, round)) = (recurrence.at, recurrence.rounds);
-        cues.extend(record.events_until(at).iter().rev().find_map(|event| {
-            let (EventKind::Noted(Note::Flipped(value)), name) = (&event.kind, marked(event.node))
-            else {
-                return None;
-            };
-            let text = tr!("{name} hears of no majority in time, and falls back to {value}.");
-            let cue = Cue::new(CueKind::RoundRepeats, at, text).named(tr!("same votes"));
-            let cue = cue
-                .about([actor(event.node)])
-                .showing(self.released(at))
-                .showing(self.exchange(at));
-            Some(cue.stating(Fact::new(FactKind::NoProposalHeard).with("node", event.node)))
+        cues.extend(record.notes_until(at).rev().find_map(|(_, node, note)| {
+            let cue = fallback(CueKind::RoundRepeats, (at, node, note))?.named(tr!("same votes"));
+            let cue = cue.showing(self.released(at)).showing(self.exchange(at));
+            Some(cue.stating(Fact::new(FactKind::NoProposalHeard).with("node", node)))
         }));
         let again = tr!("Round {round} starts with the same votes.");
         let later = at + latency;
@@ -266,6 +251,13 @@ impl ReportInput<'_> {
         );
         cues
     }
+}
+
+/// Narrates a note, if it is a process's fallback to the coin's value.
+fn fallback(kind: CueKind, (at, node, note): (Time, NodeId, &Note)) -> Option<Cue> {
+    let (Note::Flipped(value), name) = (note, marked(node)) else { return None };
+    let text = tr!("{name} hears of no majority in time, and falls back to {value}.");
+    Some(Cue::new(kind, at, text).about([actor(node)]))
 }
 
 /// Returns the fact that the adversary delays [`HELD_VOTE`].

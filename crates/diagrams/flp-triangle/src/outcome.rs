@@ -8,7 +8,7 @@ use super::measure::sampled_length;
 use super::narration::{HELD_VOTE, held_vote, rule};
 use super::report::ReportInput;
 use super::{text, voters};
-use diagram_kit::agreement::{DECIDED, EventKind, headline_without_survivors};
+use diagram_kit::agreement::{DECIDED, EventKind, actor, headline_without_survivors};
 use diagram_kit::parts::text::{paragraph, series};
 use diagram_kit::voters::{rest, rule_sentence};
 use figure::curves::Unit;
@@ -383,8 +383,7 @@ impl Outcome for TriangleOutcome<'_> {
 
     fn reason(&self) -> Option<Reason> {
         let (record, now) = (self.report.record(), self.report.now);
-        let processes = NodeSet::first(record.proposals.len()).iter();
-        let targets = processes.map(|it| RunTarget::Process(&it.to_string()).into()).collect();
+        let targets = NodeSet::first(record.proposals.len()).iter().map(actor).collect();
         if let Some(text) = self.double_choice() {
             return Some(Reason::new("chosen-twice", text, targets));
         }
@@ -479,9 +478,8 @@ impl Outcome for TriangleOutcome<'_> {
                 delay = duration(self.report.params.latency.as_us())
             ),
             _ => self
-                .double_choice()
-                .or_else(|| Some(self.explanation()?.cause))
-                .unwrap_or_else(|| sentences(&self.event(), &self.rule())),
+                .explanation()
+                .map_or_else(|| sentences(&self.event(), &self.rule()), |it| it.cause),
         }
     }
 }

@@ -209,13 +209,9 @@ impl<'a> ReportInput<'a> {
         ];
         if self.witness().is_leaderless() {
             let value = competition::chosen(self.run, self.now).map(|it| f64::from(it.value));
-            let label = match self.witness() {
-                Witness::Unsafe | Witness::ManualUnsafe => tr!("first chosen value"),
-                _ if self.agreement().status == VerdictStatus::Violated => {
-                    tr!("first chosen value")
-                }
-                _ => tr!("chosen value"),
-            };
+            let may_change = matches!(self.witness(), Witness::Unsafe | Witness::ManualUnsafe)
+                || self.agreement().status == VerdictStatus::Violated;
+            let label = if may_change { tr!("first chosen value") } else { tr!("chosen value") };
             metrics.push(Metric::new("chosen", label, value));
         }
         metrics
@@ -258,21 +254,19 @@ impl<'a> ReportInput<'a> {
 
     /// Returns the timeline marks.
     pub fn marks(&self) -> Vec<Mark> {
-        let record = self.record();
-        let mut marks = Vec::new();
-        for event in &record.events {
+        let narrator = text::narrator(self.params, self.run);
+        let marks = self.record().events.iter().filter_map(|event| {
             let kind = match event.kind {
                 EventKind::Crashed => MarkKind::Crash,
                 EventKind::Restarted(_) => MarkKind::Restart,
-                _ => continue,
+                _ => return None,
             };
-            marks.push(Mark {
+            Some(Mark {
                 at: event.at,
                 kind,
-                label: text::narrator(self.params, self.run)
-                    .describe_event(event.node, &event.kind),
-            });
-        }
-        marks
+                label: narrator.describe_event(event.node, &event.kind),
+            })
+        });
+        marks.collect()
     }
 }

@@ -112,10 +112,10 @@ impl ReportInput<'_> {
     /// Returns the round in which a process has decided, if it has.
     fn deciding_round(&self, node: NodeId) -> Option<u32> {
         let mut round = None;
-        for event in self.record().events_until(self.now).iter().filter(|it| it.node == node) {
-            match event.kind {
-                EventKind::Noted(Note::EnteredRound(number)) => round = Some(number),
-                EventKind::Noted(Note::Decided(_)) => return round,
+        for (.., note) in self.record().notes_until(self.now).filter(|it| it.1 == node) {
+            match *note {
+                Note::EnteredRound(number) => round = Some(number),
+                Note::Decided(_) => return round,
                 _ => {}
             }
         }

@@ -7,14 +7,14 @@ use super::record::{ProcessEvent, ProcessEventKind, SuspicionChange};
 use super::report::ReportInput;
 use super::target::DetectorTarget;
 use super::{measure, text};
+use diagram_kit::agreement::actor;
 use diagram_kit::remarks;
 use figure::{
     Cause, Explanation, Fact, FactKind, Headline, Outcome, OutcomeKind, Reason, RunTarget,
     ServerPair, Tone, sentences,
 };
 use i18n::tr;
-use machine::{NodeId, Ratio, Time};
-use scene::Target;
+use machine::{Ratio, Time};
 use scene::number::duration;
 
 /// A finding with its run.
@@ -31,10 +31,6 @@ fn outlasted_restart(change: &SuspicionChange) -> String {
     let (by, of) = text::ids(change.pair());
     tr!("Node {by} began to suspect {of} while {of} was down, and still suspects it after its \
          restart.")
-}
-
-fn process(node: NodeId) -> Target {
-    RunTarget::Process(&node.to_string()).into()
 }
 
 impl DetectorOutcome<'_> {
@@ -60,26 +56,23 @@ impl DetectorOutcome<'_> {
                         % running);
             Cause::new(Fact::new(FactKind::MinorityRunning).with("count", running), sentence)
         });
-        Reason::new("leader-lost", text::leader_loss(loss), vec![process(loss.node)])
+        Reason::new("leader-lost", text::leader_loss(loss), vec![actor(loss.node)])
             .rests_on(loss.at)
             .because(minority)
     }
 
-    fn suspicion_headline(&self, (by, of): (NodeId, NodeId), others: usize) -> Headline {
+    fn suspicion_headline(&self, change: &SuspicionChange, others: usize) -> Headline {
+        let (by, of) = change.pair();
         let is_selected = [(by, of), (of, by)].contains(&self.input.params.pair());
-        let ReportInput { record, params, now, .. } = self.input;
-        let since = record.last_change((by, of), params.method(), now).map(|it| it.at);
         let (by, of) = text::ids((by, of));
         let mut sentence = tr!("Node {by} believes that {of} has crashed, but {of} is up.");
         if others > 0 {
             let more = tr!("It also suspects {count} other live node in the cluster."
                 | "It also suspects {count} other live nodes in the cluster." % others);
             sentence = sentences(&sentence, &more);
-        } else if let Some(since) = since.filter(|_| self.input.params.nodes() == 2) {
-            sentence = sentences(
-                &sentence,
-                &tr!("The suspicion began at {time}.", time = duration(since.as_us())),
-            );
+        } else if self.input.params.nodes() == 2 {
+            let time = duration(change.at.as_us());
+            sentence = sentences(&sentence, &tr!("The suspicion began at {time}."));
         }
         // Under random loss, the pair changes too often during playback for a title to name it.
         let is_fleeting =
@@ -196,7 +189,7 @@ impl Outcome for DetectorOutcome<'_> {
                 text::leader_loss(loss),
             ),
             Finding::Suspected(change, others) | Finding::StillSuspected(change, others) => {
-                self.suspicion_headline(change.pair(), others)
+                self.suspicion_headline(&change, others)
             }
             Finding::HiddenFault(node) => {
                 let sentence = tr!(
@@ -255,7 +248,7 @@ impl Outcome for DetectorOutcome<'_> {
             Finding::Leaders(ref won) => {
                 let last = won.get(1..)?.last()?;
                 let cue = self.input.leader(last)?;
-                let reason = Reason::new("leader-elected", cue.text, vec![process(last.node)]);
+                let reason = Reason::new("leader-elected", cue.text, vec![actor(last.node)]);
                 Reason { basis: cue.basis, ..reason }
             }
             Finding::LeaderLost(ref loss) => self.leader_loss_reason(loss),
@@ -263,8 +256,7 @@ impl Outcome for DetectorOutcome<'_> {
             Finding::PastMistakes(change, _) => self.mistake_reason("no-suspicion", &change),
             Finding::RestartUnnoticed(change) | Finding::StillSuspected(change, _) => {
                 let (by, of) = change.pair();
-                let targets =
-                    vec![process(of), DetectorTarget::Suspicion(ServerPair(by, of)).into()];
+                let targets = vec![actor(of), DetectorTarget::Suspicion(ServerPair(by, of)).into()];
                 let (by, of) = text::ids((by, of));
                 let text = tr!(
                     "The suspicion was correct while {of} was down. Node {by} can learn of the \
@@ -279,7 +271,7 @@ impl Outcome for DetectorOutcome<'_> {
                      itself. A detector sees only the silence, and needs time to notice it.",
                     node = text::id(node)
                 );
-                Reason::new("crash", text, vec![process(node), detector])
+                Reason::new("crash", text, vec![actor(node), detector])
                     .stating(Fact::new(FactKind::NodeDown).with("node", node))
                     .rests_on(record.last_event(node, &ProcessEventKind::Crashed, now)?)
             }

@@ -53,11 +53,6 @@ impl ReportInput<'_> {
         self.suspected_since((by, of)).is_some_and(|at| self.truth.down(at).contains(of))
     }
 
-    /// Returns the metrics.
-    pub fn metrics(&self) -> Vec<Metric> {
-        self.quality_metrics(&self.record.quality(self.nodes(), self.params.method(), self.now))
-    }
-
     /// Returns the id of each task, with true if the task is complete.
     pub fn tasks(&self) -> Vec<(&'static str, bool)> {
         let first_false_alarm = self.record.first_false_alarm[self.params.method() as usize];
@@ -200,25 +195,18 @@ impl ReportInput<'_> {
     /// Returns the events up to the playhead in which a node became the leader.
     pub fn won_elections(&self) -> Vec<&ProcessEvent> {
         let events = self.record.events_until(self.now).iter();
-        events
-            .filter(|event| {
-                matches!(event.kind, ProcessEventKind::Noted(RaftEvent::BecameLeader(_)))
-            })
-            .collect()
+        events.filter(|it| matches!(it.kind.note(), Some(RaftEvent::BecameLeader(_)))).collect()
     }
 
     /// Counts the elections that started between `from` and the playhead.
     fn elections_since(&self, from: Time) -> usize {
-        let events = self.record.events_until(self.now).iter();
-        events
-            .filter(|event| {
-                event.at >= from
-                    && matches!(event.kind, ProcessEventKind::Noted(RaftEvent::StartedElection(_)))
-            })
-            .count()
+        let notes = self.record.notes_until(self.now);
+        notes.filter(|it| it.0 >= from && matches!(it.2, RaftEvent::StartedElection(_))).count()
     }
 
-    fn quality_metrics(&self, quality: &QualityOfService) -> Vec<Metric> {
+    /// Returns the metrics.
+    pub fn metrics(&self) -> Vec<Metric> {
+        let quality = self.record.quality(self.nodes(), self.params.method(), self.now);
         let mean = |times: &[Time]| mean(&times.iter().copied().map(us).collect::<Vec<_>>());
         let rate = Metric::new("rate", tr!("false suspicions per pair"), quality.mistake_rate());
         let accuracy =
@@ -318,12 +306,8 @@ impl ReportInput<'_> {
             && params.flap
             && params.loss >= Ratio::percent(90)
             && params.fault_duration >= three_periods;
-        let had_leader =
-            self.record.events_until(fault_start).iter().any(|event| {
-                matches!(event.kind, ProcessEventKind::Noted(RaftEvent::BecameLeader(_)))
-            });
         is_severe
-            && had_leader
+            && self.won_elections().first().is_some_and(|won| won.at <= fault_start)
             && self.now >= fault_start + three_periods
             && self.elections_since(fault_start) == 0
     }

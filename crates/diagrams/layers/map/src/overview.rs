@@ -110,7 +110,7 @@ impl Overview {
             _ => 1,
         };
         for pattern in &patterns {
-            if selected == Some(pattern.id) || (own_count == 1 && edges[0].to().id == pattern.id) {
+            if selected == Some(pattern.id) || own_count == 1 {
                 edges.extend(pattern.edges().take(EXAMPLES_MAX));
             } else {
                 edges.extend(usual_edges(pattern).into_iter().take(examples_max));

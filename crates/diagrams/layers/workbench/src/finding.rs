@@ -4,11 +4,11 @@ use crate::stall::Stall;
 use crate::subjects::commit::{Period, manual, obstacle_cause};
 use crate::subjects::vote::Deadlock;
 use crate::{Workbench, list};
-use diagram_kit::agreement::{DECIDED, headline_without_survivors};
+use diagram_kit::agreement::{DECIDED, actor, headline_without_survivors};
 use figure::run::Run as _;
 use figure::{
-    Cause, Cure, Explanation, FactKind, Headline, Outcome, OutcomeKind, Reason, RunTarget, Tone,
-    Verdict, VerdictStatus, sentences,
+    Cause, Cure, Explanation, FactKind, Headline, Outcome, OutcomeKind, Reason, Tone, Verdict,
+    VerdictStatus, sentences,
 };
 use i18n::tr;
 use machine::{NodeSet, Time};
@@ -52,7 +52,7 @@ pub struct WorkbenchOutcome<'a> {
 impl<'a> WorkbenchOutcome<'a> {
     /// Decides the finding of a run.
     pub fn new(bench: Workbench<'a>, mean: Option<f64>) -> Self {
-        let (record, now) = (bench.narrator().record(), bench.now);
+        let (record, now) = (bench.record(), bench.now);
         let mut verdicts = bench.verdicts();
         let violated = verdicts
             .iter()
@@ -90,9 +90,9 @@ impl Outcome for WorkbenchOutcome<'_> {
         match self.finding {
             Finding::Violated => kind.with(self.verdict.id),
             // A commit and an abort are different results.
-            Finding::Finished(_) if self.bench.subject().decision_cause.is_some() => kind.with(
-                self.bench.narrator().record().decisions(now).next().map(|(.., value)| value),
-            ),
+            Finding::Finished(_) if self.bench.subject().decision_cause.is_some() => {
+                kind.with(self.bench.record().decisions(now).next().map(|(.., value)| value))
+            }
             _ => kind,
         }
     }
@@ -167,13 +167,11 @@ impl Outcome for WorkbenchOutcome<'_> {
     }
 
     fn reason(&self) -> Option<Reason> {
-        let (bench, record, now) = (self.bench, self.bench.narrator().record(), self.bench.now);
+        let (bench, record, now) = (self.bench, self.bench.record(), self.bench.now);
         let all = NodeSet::first(record.proposals.len());
         let highlighted = if record.byzantine.is_empty() { all } else { record.byzantine };
-        let answer = |kind, text: &str| {
-            let targets = highlighted.iter().map(|it| RunTarget::Process(&it.to_string()).into());
-            Reason::new(kind, text, targets.collect())
-        };
+        let answer =
+            |kind, text: &str| Reason::new(kind, text, highlighted.iter().map(actor).collect());
         let checked = |kind| answer(kind, &self.verdict.explanation);
         Some(match &self.finding {
             Finding::SelfishShare(_) => {
@@ -181,20 +179,17 @@ impl Outcome for WorkbenchOutcome<'_> {
                     "Selfish miners keep their blocks secret, and publish them just in time to \
                      displace honest blocks."
                 );
-                answer(
-                    match self.verdict.status {
-                        VerdictStatus::Violated => "violated",
-                        _ if self.verdict.id == DECIDED.0 => "not-finished",
-                        _ => "finished",
-                    },
-                    text,
-                )
+                let kind = match self.verdict.status {
+                    VerdictStatus::Violated => "violated",
+                    _ if self.verdict.id == DECIDED.0 => "not-finished",
+                    _ => "finished",
+                };
+                answer(kind, text)
             }
-            Finding::Violated => (bench.subject().unsafe_settings)(bench, &self.verdict)
-                .into_iter()
-                .chain(bench.conflicting_quorums())
-                .map(Some)
-                .fold(checked("violated"), Reason::because),
+            Finding::Violated => {
+                let settings = (bench.subject().unsafe_settings)(bench, &self.verdict);
+                because_of(checked("violated"), settings).because(bench.conflicting_quorums())
+            }
             Finding::AllCrashed => checked("all-crashed").because(record.crash_cause(now)),
             Finding::NotStarted => answer("not-finished", &manual::not_started()),
             Finding::Blocked(periods) => {

@@ -22,7 +22,7 @@ impl Workbench<'_> {
                 } else {
                     tr!("No agreement")
                 },
-                if self.narrator().record().byzantine.is_empty() {
+                if self.record().byzantine.is_empty() {
                     tr!("The processes decided {count} value within {elapsed}."
                         | "The processes decided {count} different values within {elapsed}."
                             % self.decided_values())
@@ -39,7 +39,7 @@ impl Workbench<'_> {
 
     /// Returns true if the first conflicting decision reverses one of the same process.
     fn is_decision_undone(self) -> bool {
-        let record = self.narrator().record();
+        let record = self.record();
         let first = record.decisions(self.now).next().map(|(.., value)| value);
         let conflict = record.decisions(self.now).find(|(.., value)| Some(*value) != first);
         conflict.is_some_and(|(at, node, value)| {
@@ -49,7 +49,7 @@ impl Workbench<'_> {
 
     /// Counts the processes that are not done.
     pub(super) fn progress(self) -> String {
-        let (record, elapsed) = (self.narrator().record(), self.params.time_format()(self.now));
+        let (record, elapsed) = (self.record(), self.params.time_format()(self.now));
         let (count, all) = (record.undecided(self.now).len(), record.running(self.now).len());
         match (record.byzantine.is_empty(), record.down_at(self.now).is_empty()) {
             (true, true) => tr!("After {elapsed}, {count} of {all} processes is not done yet."
@@ -74,7 +74,7 @@ impl Workbench<'_> {
 
     /// States the time and the messages that all processes needed to finish.
     pub(super) fn completion(self, end: Time) -> String {
-        let (record, time) = (self.narrator().record(), (self.subject().decision_time)(self, end));
+        let (record, time) = (self.record(), (self.subject().decision_time)(self, end));
         let (count, _) = record.cost(end);
         let number = number::integer(count as i64);
         let messages = tr!("{number} message" | "{number} messages" % count);

@@ -33,7 +33,9 @@ mod subjects;
 use crate::descriptor::Descriptor;
 use crate::protocol::{Msg, Protocol, State};
 use crate::subjects::subject;
-use diagram_kit::agreement::{ConsensusRun, Lanes, Narrator, ObservableConsensus as _, RoundTerm};
+use diagram_kit::agreement::{
+    ConsensusRun, Lanes, Narrator, ObservableConsensus as _, Record, RoundTerm,
+};
 use diagram_kit::lanes::MessageStyle;
 use diagram_kit::parts::text::series;
 use figure::TextAlternative;
@@ -131,6 +133,11 @@ impl<'a> Workbench<'a> {
         subject(self.params)
     }
 
+    /// Returns the record of the run.
+    fn record(self) -> &'a Record<Msg> {
+        &self.run.record().record
+    }
+
     /// Returns the narrator of the run, with the terms of its protocol.
     pub fn narrator(self) -> Narrator<'a, Protocol> {
         let Descriptor { round_term, decision_term, shows_values, .. } = *self.subject();
@@ -191,7 +198,7 @@ impl<'a> Workbench<'a> {
             State::Close(state) => state.now.to_string(),
             State::Chain(state) => tr!("length {length}", length = state.mining_chain.length),
             State::Bank(state) => tr!("{amount} left", amount = state.rights),
-            _ if self.narrator().record().byzantine.contains(node) => tr!("Byzantine").to_owned(),
+            _ if self.record().byzantine.contains(node) => tr!("Byzantine").to_owned(),
             _ => states::data(&self.replica_data(node)?.data),
         })
     }

@@ -21,7 +21,7 @@ pub fn in_steps(time: Time) -> f64 {
 impl Workbench<'_> {
     /// Returns the metrics of the run.
     pub fn metrics(self) -> Vec<Metric> {
-        let record = self.narrator().record();
+        let record = self.record();
         let ended = record.last_decision_time(self.now);
         let (messages, signatures) = record.cost(ended.unwrap_or(self.now));
         let senders_note =
@@ -42,7 +42,7 @@ impl Workbench<'_> {
 
     /// Returns the number of processes that have finished, under this label.
     pub(super) fn informed(self, label: &'static str) -> Metric {
-        Metric::count("heard", label, self.narrator().record().decisions(self.now).count() as u64)
+        Metric::count("heard", label, self.decision_count() as u64)
     }
 
     /// Returns the cost of agreement: the normal case, the protocol's `own` metrics, and the rounds.
@@ -53,15 +53,12 @@ impl Workbench<'_> {
         normal_case: Option<(u64, &'static str)>,
         own: Vec<Metric>,
     ) -> Vec<Metric> {
-        let mut metrics = Vec::new();
-        if let Some((messages, note)) = normal_case {
-            metrics
-                .push(Metric::count("usual", tr!("messages without faults"), messages).note(note));
-        }
-        metrics.extend(own);
-        let round = self.narrator().record().rounds(self.now).map(f64::from);
-        metrics.push(Metric::new("rounds", tr!("latest view or round"), round));
-        metrics
+        let usual = normal_case.map(|(messages, note)| {
+            Metric::count("usual", tr!("messages without faults"), messages).note(note)
+        });
+        let round = self.record().rounds(self.now).map(f64::from);
+        let rounds = Metric::new("rounds", tr!("latest view or round"), round);
+        usual.into_iter().chain(own).chain([rounds]).collect()
     }
 
     /// Returns the signatures sent with their published complexity, and the lower bounds. These apply

@@ -52,11 +52,8 @@ impl Workbench<'_> {
         cues.append(&mut narrator.undelivered_cues(self.now, message_label));
         let deadlock = self.deadlock().map(|it| (it.since, it.cause()));
         let end = deadlock.or_else(|| self.stall().map(|it| (it.since, it.cause())));
-        cues.extend(
-            end.map(|(at, cause)| {
-                Cue::new(CueKind::Blocked, at, "").because(Some(cause)).outcome()
-            }),
-        );
+        let blocked = |(at, cause)| Cue::new(CueKind::Blocked, at, "").because(Some(cause));
+        cues.extend(end.map(blocked).map(Cue::outcome));
         cues
     }
 
@@ -103,7 +100,7 @@ impl Workbench<'_> {
     }
 
     fn byzantine_cause(self) -> Option<Cause> {
-        let nodes = self.narrator().record().byzantine;
+        let nodes = self.record().byzantine;
         let sentence = tr!(
             "{names} is Byzantine: it may break the rules."
                 | "{names} are Byzantine: they may break the rules." % nodes.len(),
@@ -120,8 +117,7 @@ impl Workbench<'_> {
 
     /// Names those of `nodes` that are paused at `self.now`.
     pub(super) fn pause_cause(self, nodes: NodeSet) -> Option<Cause> {
-        let paused = self.narrator().record().paused_at(self.now);
-        let nodes: NodeSet = nodes.iter().filter(|node| paused.contains(*node)).collect();
+        let nodes = nodes.intersection(self.record().paused_at(self.now));
         let names = list(nodes);
         let sentence = tr!("{names} is still paused." | "{names} are still paused." % nodes.len());
         (!nodes.is_empty())

@@ -4,7 +4,7 @@
 
 use crate::narration::unsafe_setting;
 use crate::{Workbench, ids, list};
-use diagram_kit::agreement::EventKind;
+use diagram_kit::record::EventKind::{ConnectivityChanged, Held, Released};
 use figure::run::Run as _;
 use figure::{Cause, Fact, FactKind};
 use i18n::tr;
@@ -40,13 +40,8 @@ impl Workbench<'_> {
     pub(super) fn quiet_since(self) -> Option<Time> {
         // The frontier is the final state once the run is computed.
         self.run.known_end()?;
-        let (record, world) = (self.narrator().record(), self.run.frontier());
-        let is_of_network = |kind: &EventKind| {
-            matches!(
-                kind,
-                EventKind::ConnectivityChanged | EventKind::Held(_) | EventKind::Released(_)
-            )
-        };
+        let (record, world) = (self.record(), self.run.frontier());
+        let is_of_network = |kind: &_| matches!(kind, ConnectivityChanged | Held(_) | Released(_));
         let changes = record.events.iter().filter(|it| !is_of_network(&it.kind)).map(|it| it.at);
         let since = changes.fold(record.silent_since()?, Time::max);
         // A paused process may have messages that it has not sent or handled yet.
@@ -59,7 +54,7 @@ impl Workbench<'_> {
         if !self.subject().can_stall {
             return None;
         }
-        let (since, waiting) = (self.quiet_since()?, self.narrator().record().undecided(self.now));
+        let (since, waiting) = (self.quiet_since()?, self.record().undecided(self.now));
         (!waiting.is_empty() && !self.run.hit_limit()).then_some(Stall { since, waiting })
     }
 
@@ -89,7 +84,7 @@ impl Workbench<'_> {
     pub(super) fn false_votes_cause(self) -> Option<Cause> {
         let sentence = tr!(
             "Votes need no justification, so the false votes of {names} were counted.",
-            names = list(self.narrator().record().byzantine)
+            names = list(self.record().byzantine)
         );
         self.counts_false_votes().then(|| unsafe_setting("justify", &sentence))
     }

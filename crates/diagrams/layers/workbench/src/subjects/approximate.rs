@@ -2,12 +2,13 @@
 
 use crate::Workbench;
 use crate::descriptor::Descriptor;
+use crate::monitors::holds;
 use crate::normalize::unsupported_behaviour;
 use crate::protocol::{Protocol, State};
 use crate::setup::{byzantine, with_byzantine};
 use diagram_kit::agreement::{DecisionTerm, RoundTerm};
 use figure::{Claim, Headline, Verdict, VerdictStatus, sentences};
-use i18n::{tr, translate};
+use i18n::tr;
 use layers_shared::params::{ByzantineBehaviour, Params};
 use machine::NodeSet;
 use protocols::byzantine::approximate::{ApproximateAgreement, EPSILON, INPUT_MAX};
@@ -93,11 +94,10 @@ impl Workbench<'_> {
              et al. 1986)"
         );
         let explanation = sentences(&finding, guarantee);
-        let verdict = |label, status| Verdict::new(CLOSENESS.0, label, status, explanation);
         if spread > EPSILON || outside {
-            verdict(tr!("values not close"), VerdictStatus::Violated)
+            Verdict::new(CLOSENESS.0, tr!("values not close"), VerdictStatus::Violated, explanation)
         } else {
-            verdict(translate(CLOSENESS.1), VerdictStatus::Holds).waiting_unless(
+            holds(CLOSENESS, explanation).waiting_unless(
                 outputs.len() > 1,
                 tr!("Fewer than two honest processes have finished."),
             )

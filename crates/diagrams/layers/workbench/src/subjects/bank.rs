@@ -44,19 +44,17 @@ pub static BANK: Descriptor = Descriptor {
     completion: |time, messages, _| {
         tr!("All running processes had served their customers after {time} and {messages}.")
     },
-    ..Descriptor::new(tr!(const "Bank balance"), |params, inputs| {
-        Protocol::Bank(bank(params, inputs))
-    })
+    ..Descriptor::new(tr!(const "Bank balance"), protocol)
 };
 
-fn bank(params: &Params, inputs: Vec<Bit>) -> Bank {
+fn protocol(params: &Params, inputs: Vec<Bit>) -> Protocol {
     let rule = match params.pays {
         PaymentRule::Merge => Rule::Merge,
         PaymentRule::Escrow => Rule::Escrow,
         PaymentRule::Central => Rule::Central,
     };
     let share = if params.has_two_branches { 1 } else { SHARE };
-    Bank { inputs, share, rule, round: STEP }
+    Protocol::Bank(Bank { inputs, share, rule, round: STEP })
 }
 
 fn verdicts(bench: Workbench<'_>) -> Vec<Verdict> {

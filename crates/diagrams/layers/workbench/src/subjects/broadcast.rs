@@ -2,13 +2,14 @@
 
 use crate::descriptor::Descriptor;
 use crate::metrics::signatures_sent;
+use crate::monitors::holds;
 use crate::protocol::Protocol;
 use crate::setup::{first_proposal, quorum_size, with_byzantine};
 use crate::{Workbench, list};
 use diagram_kit::agreement::DecisionTerm;
 use figure::names::node::marked;
 use figure::{Claim, Headline, Verdict, VerdictStatus};
-use i18n::{tr, translate};
+use i18n::tr;
 use layers_shared::params::Params;
 use layers_shared::steps;
 use machine::{NodeId, NodeSet};
@@ -70,18 +71,12 @@ fn completion(time: &str, messages: &str, are_all_honest: bool) -> String {
 impl Workbench<'_> {
     /// Checks that all honest processes deliver if one does.
     fn totality(self) -> Verdict {
-        let (record, world) = (self.narrator().record(), self.run.playhead());
+        let (record, world) = (self.record(), self.run.playhead());
         let waiting = record.undecided(self.now);
         let Some((_, first, _)) = record.decisions(self.now).next().filter(|_| !waiting.is_empty())
         else {
             let explanation = tr!("All honest processes that are up have delivered, or none has.");
-            return Verdict::new(
-                TOTALITY.0,
-                translate(TOTALITY.1),
-                VerdictStatus::Holds,
-                explanation,
-            )
-            .waiting_unless(
+            return holds(TOTALITY, explanation).waiting_unless(
                 self.decision_count() > 0,
                 tr!("No honest process has delivered yet."),
             );

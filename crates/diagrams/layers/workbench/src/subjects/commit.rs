@@ -13,12 +13,13 @@ mod sketch;
 
 use crate::descriptor::Descriptor;
 use crate::finding::Finding;
+use crate::monitors::{AGREEMENT, disagreement, holds};
 use crate::protocol::Protocol;
 use crate::subjects::node_count;
 use crate::{Workbench, list};
 use atomic_commit::{ABORT, AtomicCommit, COMMIT, COORDINATOR, NO, STARTED, YES};
 use causes::Trigger;
-use diagram_kit::agreement::{DECIDED, EventKind, Record, VALID};
+use diagram_kit::agreement::{DECIDED, Record, VALID};
 use diagram_kit::lanes_view::Band;
 use figure::names::node::marked;
 use figure::{Headline, Metric, RunTarget, Tone, Verdict, VerdictStatus};
@@ -38,10 +39,7 @@ pub use phases::{Period, Phase, periods};
 const RETRY_STEPS: u64 = 3;
 
 /// Two-phase commit, whose coordinator is the first process.
-pub static TWO_PHASE_COMMIT: Descriptor = AUTOMATIC;
-
-/// The descriptor that both kinds of start share.
-const AUTOMATIC: Descriptor = Descriptor {
+pub static TWO_PHASE_COMMIT: Descriptor = Descriptor {
     proposal: |_, _| None,
     ending: |run| run.ending_after(STEP * 2, |writer| commit_end(&writer.record)),
     adversary_objection: |_| Some(tr!("The adversary does not support two-phase commit.")),
@@ -51,7 +49,9 @@ const AUTOMATIC: Descriptor = Descriptor {
         if detail.is_brief() { sketch::brief(bench, detail) } else { sketch::full(bench) }
     },
     describe_vote: Some(|bench, node| bench.describe_vote(node)),
-    verdicts: |bench| bench.commit_verdicts(),
+    verdicts: |bench| {
+        vec![bench.commit_agreement(), bench.commit_validity(), bench.commit_termination()]
+    },
     metrics: |bench, _| bench.commit_metrics(),
     shows_values: false,
     abort: Some(ABORT),
@@ -101,9 +101,8 @@ fn nodes_of(periods: &[Period]) -> NodeSet {
 impl Workbench<'_> {
     /// Returns the time and the participant of each vote for `value` so far.
     fn votes(self, value: Bit) -> Vec<(Time, NodeId)> {
-        let events = self.narrator().record().events_until(self.now).iter();
-        let votes = events.filter(|event| event.kind == EventKind::Noted(Note::Adopted(value)));
-        votes.map(|event| (event.at, event.node)).collect()
+        let votes = self.record().notes_until(self.now).filter(|it| *it.2 == Note::Adopted(value));
+        votes.map(|(at, node, _)| (at, node)).collect()
     }
 
     /// Returns the time at which the coordinator first sent its requests to prepare, if it has.
@@ -111,8 +110,7 @@ impl Workbench<'_> {
         if !self.params.is_manual() {
             return Some(Time::ZERO);
         }
-        let mut events = self.narrator().record().events_until(self.now).iter();
-        events.find(|event| event.kind == EventKind::Noted(STARTED)).map(|event| event.at)
+        self.record().notes_until(self.now).find(|it| *it.2 == STARTED).map(|(at, ..)| at)
     }
 
     /// Returns the time from the start of the transaction, or else of the run, to `at`.
@@ -134,40 +132,31 @@ impl Workbench<'_> {
 
     /// Returns true if a running participant has committed or aborted by the time `at`.
     fn is_outcome_known(self, at: Time) -> bool {
-        let record = self.narrator().record();
+        let record = self.record();
         let participants = record.running(at).without(COORDINATOR);
         record.decisions(at).any(|(_, node, _)| participants.contains(node))
     }
 
     /// Returns the time and the process of the first decision for `outcome` so far.
     fn first_decision(self, outcome: Bit) -> Option<(Time, NodeId)> {
-        let mut decisions = self.narrator().record().decisions(self.now);
+        let mut decisions = self.record().decisions(self.now);
         decisions.find_map(|(at, node, value)| (value == outcome).then_some((at, node)))
-    }
-
-    /// Checks the three properties of atomic commit.
-    fn commit_verdicts(self) -> Vec<Verdict> {
-        vec![self.commit_agreement(), self.commit_validity(), self.commit_termination()]
     }
 
     /// Checks that no process commits while another aborts.
     fn commit_agreement(self) -> Verdict {
-        let verdict = |label, status, explanation: &str| {
-            Verdict::new("agreement", label, status, explanation)
-        };
-        let holds = |explanation| verdict(tr!("agreement"), VerdictStatus::Holds, explanation);
+        let agreed = |explanation| holds(AGREEMENT, explanation);
         match (self.first_decision(COMMIT), self.first_decision(ABORT)) {
             (Some((committed_at, committer)), Some((aborted_at, aborter))) => {
                 let (committer, aborter) = (marked(committer), marked(aborter));
                 let explanation = tr!("{committer} has committed, but {aborter} has aborted.");
-                verdict(tr!("no agreement"), VerdictStatus::Violated, &explanation)
-                    .since(Some(committed_at.max(aborted_at)))
+                disagreement(explanation).since(Some(committed_at.max(aborted_at)))
             }
-            (Some(_), None) => holds(tr!("Every process that has decided has committed.")),
-            (None, Some(_)) => holds(tr!("Every process that has decided has aborted.")),
+            (Some(_), None) => agreed(tr!("Every process that has decided has committed.")),
+            (None, Some(_)) => agreed(tr!("Every process that has decided has aborted.")),
             // The loss of the coordinator tests agreement: no participant may decide on its own.
             (None, None) => {
-                holds(tr!("No process has decided: the participants wait and do not guess."))
+                agreed(tr!("No process has decided: the participants wait and do not guess."))
                     .waiting_unless(!self.blocked().is_empty(), no_decision())
             }
         }
@@ -175,18 +164,18 @@ impl Workbench<'_> {
 
     /// Checks that no process commits unless every participant has voted yes.
     fn commit_validity(self) -> Verdict {
-        let record = self.narrator().record();
+        let record = self.record();
         let Some((at, node)) = self.first_decision(COMMIT) else {
             let explanation =
                 tr!("No process has committed. Only a commit needs a yes vote from everyone.");
-            return Verdict::new(VALID.0, translate(VALID.1), VerdictStatus::Holds, explanation)
+            return holds(VALID, explanation)
                 .waiting_unless(record.decisions(self.now).next().is_some(), no_decision());
         };
         let participants = NodeSet::first(record.proposals.len()).without(COORDINATOR);
         let missing = participants.minus(self.voters(YES, at));
         if missing.is_empty() {
             let explanation = tr!("Every participant voted yes before any process committed.");
-            return Verdict::new(VALID.0, translate(VALID.1), VerdictStatus::Holds, explanation);
+            return holds(VALID, explanation);
         }
         let explanation = tr!(
             "{name} has committed without a yes vote from {others}.",
@@ -202,11 +191,10 @@ impl Workbench<'_> {
     fn commit_termination(self) -> Verdict {
         let verdict =
             |label, status, explanation: &str| Verdict::new(DECIDED.0, label, status, explanation);
-        let record = self.narrator().record();
+        let record = self.record();
         if let Some(at) = record.last_decision_time(self.now) {
             let explanation = tr!("Every running process has committed or aborted.");
-            return verdict(translate(DECIDED.1), VerdictStatus::Holds, explanation)
-                .since(Some(at));
+            return holds(DECIDED, explanation).since(Some(at));
         }
         let blocked = self.blocked();
         if blocked.is_empty() {
@@ -236,7 +224,7 @@ impl Workbench<'_> {
 
     /// Returns the outcome of a transaction that every running process had finished at `end`.
     fn commit_headline(self, agreement: &Verdict, end: Time) -> Option<Headline> {
-        let (first, node, value) = self.narrator().record().decisions(end).next()?;
+        let (first, node, value) = self.record().decisions(end).next()?;
         let time = self.params.time_format()(self.since_start(end));
         let title = if value == COMMIT { tr!("Committed") } else { tr!("Aborted") };
         let sentence = match value {

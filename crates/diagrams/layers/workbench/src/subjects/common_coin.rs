@@ -11,7 +11,6 @@ use crate::protocol::{Msg, Protocol, State};
 use crate::schedule::attack_plan;
 use crate::setup::{quorum_size, simulation, with_byzantine};
 use crate::{Workbench, claim_style};
-use diagram_kit::agreement::EventKind;
 use figure::{Cause, Headline, Metric, sentences};
 use i18n::tr;
 use layers_shared::STEP;
@@ -67,14 +66,14 @@ pub static CACHIN: Descriptor = Descriptor {
         _ => claim_style(msg, vote),
     },
     metrics: |bench, signatures| {
-        let ended = bench.narrator().record().last_decision_time(bench.now);
+        let ended = bench.record().last_decision_time(bench.now);
         let round = ended.map(|_| bench.decision_round().into());
         let round = Metric::new("decision-round", tr!("round of the last decision"), round);
         metrics(bench, None, signatures, Some(round))
     },
     skips_justification: |params| !params.justified,
     livelock_cause: |bench| {
-        let record = bench.narrator().record();
+        let record = bench.record();
         let (decided_at, ..) = record.decisions(bench.now).next()?;
         // With justified votes, all decide within one round, and stop in the round after that.
         let is_overdue = record.rounds(bench.now)? > record.rounds(decided_at)? + 2;
@@ -129,7 +128,7 @@ fn abba(params: &Params, inputs: Vec<Bit>) -> Protocol {
 
 /// Returns the cause of a run in which the adversary's attack on the coin has prevented every decision.
 fn early_coin_cause(bench: Workbench<'_>) -> Option<Cause> {
-    let (params, record) = (bench.params, bench.narrator().record());
+    let (params, record) = (bench.params, bench.record());
     let is_attacked = params.scheduler == Scheduler::Adversary
         && params.how == ByzantineBehaviour::TwoFaced
         && !params.bound;
@@ -197,14 +196,12 @@ fn metrics(
 impl Workbench<'_> {
     /// Returns the latest round in which an honest process has decided, or 0.
     fn decision_round(self) -> u32 {
-        let record = self.narrator().record();
+        let record = self.record();
         let (mut rounds, mut latest) = (vec![0; record.proposals.len()], 0);
-        for event in record.events_until(self.now) {
-            match event.kind {
-                EventKind::Noted(Note::EnteredRound(round)) => rounds[event.node.index()] = round,
-                EventKind::Noted(Note::Decided(_)) => {
-                    latest = rounds[event.node.index()].max(latest);
-                }
+        for (_, node, note) in record.notes_until(self.now) {
+            match *note {
+                Note::EnteredRound(round) => rounds[node.index()] = round,
+                Note::Decided(_) => latest = rounds[node.index()].max(latest),
                 _ => {}
             }
         }

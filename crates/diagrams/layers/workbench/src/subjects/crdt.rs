@@ -1,6 +1,7 @@
 //! Replicated data types, which accept concurrent updates without consensus.
 
 use crate::descriptor::Descriptor;
+use crate::monitors::holds;
 use crate::narration::unsafe_setting;
 use crate::protocol::{Protocol, State};
 use crate::{Workbench, states};
@@ -9,7 +10,7 @@ use consistency::analysis::convergence::find_divergence;
 use diagram_kit::agreement::{DecisionTerm, RoundTerm};
 use figure::names::node::marked;
 use figure::{Claim, Headline, Metric, Verdict, VerdictStatus};
-use i18n::{tr, translate};
+use i18n::tr;
 use layers_shared::params::{Params, ReplicationMode};
 use layers_shared::{STEP, steps};
 use machine::{NodeId, NodeSet};
@@ -56,22 +57,11 @@ pub static CRDT: Descriptor = Descriptor {
 };
 
 fn protocol(params: &Params, inputs: Vec<Bit>) -> Protocol {
+    let (data, joins, rounds) = (params.data.empty(), params.joins, params.length as u32);
+    let crdt = StateBasedCrdt { inputs, data, updates: UPDATES, joins, round: STEP, rounds };
     match params.sends {
-        ReplicationMode::Operations => {
-            Protocol::Operations(OperationBasedCrdt(replicated(params, inputs)))
-        }
-        ReplicationMode::States => Protocol::Data(replicated(params, inputs)),
-    }
-}
-
-fn replicated(params: &Params, inputs: Vec<Bit>) -> StateBasedCrdt {
-    StateBasedCrdt {
-        inputs,
-        data: params.data.empty(),
-        updates: UPDATES,
-        joins: params.joins,
-        round: STEP,
-        rounds: params.length as u32,
+        ReplicationMode::Operations => Protocol::Operations(OperationBasedCrdt(crdt)),
+        ReplicationMode::States => Protocol::Data(crdt),
     }
 }
 
@@ -96,13 +86,7 @@ impl Workbench<'_> {
             let explanation =
                 tr!("Replicas with the same updates hold the same data, regardless of \
                        order and duplication. (Shapiro et al. 2011)");
-            return Verdict::new(
-                CONVERGENCE.0,
-                translate(CONVERGENCE.1),
-                VerdictStatus::Holds,
-                explanation,
-            )
-            .waiting_unless(
+            return holds(CONVERGENCE, explanation).waiting_unless(
                 self.decision_count() > 1,
                 tr!("No two replicas have received all updates yet."),
             );
@@ -118,19 +102,10 @@ impl Workbench<'_> {
     fn clocks(self) -> [Metric; 3] {
         // Each message has a sender, a receiver, a send time and, if it arrived, an arrival time.
         let ended = self.run.trail().messages();
-        let ended = ended.map(|message| {
-            (
-                message.from,
-                message.to,
-                message.sent,
-                message.lost.is_none().then_some(message.ended),
-            )
-        });
-        let in_flight = self
-            .run
-            .playhead()
-            .in_flight_messages()
-            .map(|message| (message.from, message.to, message.sent, None));
+        let ended =
+            ended.map(|it| (it.from, it.to, it.sent, it.lost.is_none().then_some(it.ended)));
+        let in_flight = self.run.playhead().in_flight_messages();
+        let in_flight = in_flight.map(|it| (it.from, it.to, it.sent, None));
         let sent: Vec<clocks::MessageTimes> =
             ended.chain(in_flight).take(COMPARED_MESSAGES_MAX).collect();
         let read_clock = |node, now| self.run.setup().read_clock(node, now).time;

@@ -4,6 +4,7 @@ mod run_chain;
 
 use crate::Workbench;
 use crate::descriptor::Descriptor;
+use crate::monitors::{AGREEMENT, disagreement, holds};
 use crate::narration::unsafe_setting;
 use crate::normalize::clamp_to;
 use crate::protocol::{Msg, Protocol};
@@ -13,7 +14,7 @@ use diagram_kit::agreement::RoundTerm;
 use diagram_kit::agreement::notation::circle;
 use diagram_kit::lanes::MessageStyle;
 use figure::sketch::{Detail, Ending, Fill, Sketch};
-use figure::{Cause, Metric, Verdict, VerdictStatus};
+use figure::{Cause, Metric, Verdict};
 use i18n::tr;
 use layers_shared::STEP;
 use layers_shared::params::Params;
@@ -41,7 +42,7 @@ pub static FLOOD: Descriptor = Descriptor {
     round_term: RoundTerm::Round,
     unsafe_settings: |bench, _| Vec::from_iter(missing_rounds(bench)),
     decision_time: |bench, time| {
-        let last = bench.narrator().record().decisions(time).last().map_or(time, |(at, ..)| at);
+        let last = bench.record().decisions(time).last().map_or(time, |(at, ..)| at);
         let rounds = last.as_us().div_ceil(ROUND.as_us());
         tr!("{count} round" | "{count} rounds" % rounds)
     },
@@ -137,7 +138,7 @@ fn keep_delivered_zeros(sketch: &mut Sketch) {
 
 /// Returns a cause if the crashes need more rounds than the run has, and no other fault interferes.
 fn missing_rounds(bench: Workbench<'_>) -> Option<Cause> {
-    let crashes = bench.narrator().record().crashes(bench.now) as u64;
+    let crashes = bench.record().crashes(bench.now) as u64;
     let (needed, rounds) = (crashes / bench.params.values + 1, bench.params.rounds);
     let sentence = tr!(
         "With {count} crash, the protocol needs {needed} rounds, but it stops after round {rounds}."
@@ -150,7 +151,7 @@ fn missing_rounds(bench: Workbench<'_>) -> Option<Cause> {
 
 fn metrics(bench: Workbench<'_>, _: u64) -> Vec<Metric> {
     let params = bench.params;
-    let crashes = bench.narrator().record().crashes(bench.now) as u64;
+    let crashes = bench.record().crashes(bench.now) as u64;
     // The number of different values that may be decided.
     let k = params.values;
     // With early decisions, k-set agreement takes at most ⌊crashes / k⌋ + 2 rounds
@@ -170,17 +171,11 @@ impl Workbench<'_> {
         }
         let explanation = tr!("Distinct decisions: {values}. The limit is {max}.");
         if values > max {
-            return Verdict::new(
-                "agreement",
-                tr!("no agreement"),
-                VerdictStatus::Violated,
-                explanation,
-            );
+            return disagreement(explanation);
         }
-        Verdict::new("agreement", tr!("agreement"), VerdictStatus::Holds, explanation)
-            .waiting_unless(
-                self.decision_count() > max,
-                tr!("Too few processes have decided to exceed the limit."),
-            )
+        holds(AGREEMENT, explanation).waiting_unless(
+            self.decision_count() > max,
+            tr!("Too few processes have decided to exceed the limit."),
+        )
     }
 }

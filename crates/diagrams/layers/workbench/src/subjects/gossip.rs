@@ -23,18 +23,16 @@ pub static GOSSIP: Descriptor = Descriptor {
     completion: |time, messages, _| {
         tr!("All running processes had the rumour after {time} and {messages}.")
     },
-    ..Descriptor::new(tr!(const "Gossip"), |params, inputs| {
-        Protocol::Gossip(gossip(params, inputs))
-    })
+    ..Descriptor::new(tr!(const "Gossip"), protocol)
 };
 
-fn gossip(params: &Params, inputs: Vec<Bit>) -> Gossip {
+fn protocol(params: &Params, inputs: Vec<Bit>) -> Protocol {
     let exchange = match params.meet {
         GossipMode::Both => Exchange::PushPull,
         GossipMode::Push => Exchange::Push,
         GossipMode::Pull => Exchange::Pull,
     };
-    Gossip { inputs, exchange, round: STEP, rounds: params.length as u32 }
+    Protocol::Gossip(Gossip { inputs, exchange, round: STEP, rounds: params.length as u32 })
 }
 
 fn metrics(bench: Workbench<'_>, _: u64) -> Vec<Metric> {

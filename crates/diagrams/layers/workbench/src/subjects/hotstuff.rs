@@ -43,7 +43,7 @@ fn protocol(params: &Params, inputs: Vec<Bit>) -> Protocol {
 /// Returns the processes that keep chained HotStuff from deciding although a quorum votes, once
 /// every process has had its turn to lead.
 fn chain_breakers(bench: Workbench<'_>) -> Option<NodeSet> {
-    let (Workbench { params, now, .. }, record) = (bench, bench.narrator().record());
+    let (Workbench { params, now, .. }, record) = (bench, bench.record());
     let (count, all) = (record.proposals.len(), NodeSet::first(record.proposals.len()));
     let active = match params.how {
         ByzantineBehaviour::Silent => record.running(now),

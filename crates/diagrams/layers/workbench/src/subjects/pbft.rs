@@ -3,11 +3,12 @@
 
 use crate::Workbench;
 use crate::descriptor::Descriptor;
+use crate::monitors::{AGREEMENT, disagreement, holds};
 use crate::protocol::{Protocol, State};
 use crate::setup::{quorum_size, with_byzantine};
-use diagram_kit::agreement::{DecisionTerm, EventKind};
+use diagram_kit::agreement::DecisionTerm;
 use figure::names::node::marked;
-use figure::{Headline, Metric, Verdict, VerdictStatus};
+use figure::{Headline, Metric, Verdict};
 use i18n::tr;
 use layers_shared::STEP;
 use layers_shared::params::{Params, REQUESTS_MAX, TimerStart};
@@ -16,7 +17,8 @@ use protocols::byzantine::pbft::log::{Log, PERIOD};
 use protocols::byzantine::pbft::{Pbft, ViewTimer};
 use protocols::consensus::{Bit, Note};
 
-const PBFT: Descriptor = Descriptor {
+/// PBFT with one request.
+pub static ONE_DECISION: Descriptor = Descriptor {
     behaviour_objection: |_| None,
     has_views: true,
     metrics: |bench, signatures| {
@@ -27,9 +29,6 @@ const PBFT: Descriptor = Descriptor {
     },
     ..Descriptor::byzantine_voting(tr!(const "PBFT"), protocol)
 };
-
-/// PBFT with one request.
-pub static ONE_DECISION: Descriptor = PBFT;
 
 /// PBFT with a sequence of requests.
 pub static LOG: Descriptor = Descriptor {
@@ -49,7 +48,7 @@ pub static LOG: Descriptor = Descriptor {
         "agreement" => Headline::of(verdict, tr!("No agreement"), verdict.explanation.clone()),
         _ => bench.violation_headline(verdict),
     },
-    ..PBFT
+    ..ONE_DECISION
 };
 
 /// Builds PBFT for one decision.
@@ -79,28 +78,25 @@ fn log_messages(params: &Params) -> u64 {
 impl Workbench<'_> {
     /// Checks that honest replicas have executed the same request at each sequence number.
     fn log_agreement(self) -> Verdict {
-        let record = self.narrator().record();
+        let record = self.record();
         // The latest sequence number of each replica.
         let mut executed = [0; machine::NODES_MAX];
         let mut compared = false;
         // For each sequence number, the first replica that executed it, and its request.
         let mut first_executions = [None; REQUESTS_MAX as usize + 1];
-        for event in record
-            .events_until(self.now)
-            .iter()
-            .filter(|event| !record.byzantine.contains(event.node))
-        {
-            let (node, number) = (event.node, &mut executed[event.node.index()]);
-            let value = match event.kind {
+        let honest = record.notes_until(self.now).filter(|it| !record.byzantine.contains(it.1));
+        for (at, node, note) in honest {
+            let number = &mut executed[node.index()];
+            let value = match *note {
                 // A replica notes `Adopted` for each request that it executes, and repeats the last
                 // request as its decision.
-                EventKind::Noted(Note::Adopted(value)) => {
+                Note::Adopted(value) => {
                     *number += 1;
                     value
                 }
-                EventKind::Noted(Note::Decided(value)) => value,
+                Note::Decided(value) => value,
                 // State transfer skips requests.
-                EventKind::Noted(Note::Stable(stable)) => {
+                Note::Stable(stable) => {
                     *number = stable.max(*number);
                     continue;
                 }
@@ -113,25 +109,18 @@ impl Workbench<'_> {
                 let (first, node) = (marked(first), marked(node));
                 let explanation =
                     tr!("As request #{number}, {first} has {first_value} and {node} has {value}.");
-                let verdict = Verdict::new(
-                    "agreement",
-                    tr!("no agreement"),
-                    VerdictStatus::Violated,
-                    explanation,
-                );
-                return verdict.since(Some(event.at));
+                return disagreement(explanation).since(Some(at));
             }
         }
         let explanation =
             tr!("Honest replicas have executed the same request at each sequence number.");
-        Verdict::new("agreement", tr!("agreement"), VerdictStatus::Holds, explanation)
+        holds(AGREEMENT, explanation)
             .waiting_unless(compared, tr!("No two honest replicas have executed a request yet."))
     }
 
     /// Returns the latest stable checkpoint and the longest log among honest replicas that are up.
     fn checkpoints(self) -> [Metric; 2] {
-        let honest = NodeSet::first(self.params.processes as usize)
-            .minus(self.narrator().record().byzantine);
+        let honest = NodeSet::first(self.params.processes as usize).minus(self.record().byzantine);
         let (mut stable, mut log_length) = (0, 0);
         for node in honest.iter() {
             if let Some(State::Log(state)) = self.run.playhead().state(node) {

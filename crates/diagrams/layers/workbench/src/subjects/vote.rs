@@ -155,25 +155,20 @@ fn voters(world: &World<Protocol>, node: NodeId) -> Option<[NodeSet; 2]> {
 impl Workbench<'_> {
     /// Returns the deadlock in which a vote has ended by `self.now`, if it has.
     pub(crate) fn deadlock(self) -> Option<Deadlock> {
-        let (record, world) = (self.narrator().record(), self.run.frontier());
+        let (record, world) = (self.record(), self.run.frontier());
         let (undecided, needed) = (record.undecided(self.now), world.size() - 1);
         let tally = |node| Some((node, voters(world, node)?.map(NodeSet::len)));
-        let mut tallies = undecided.iter().filter_map(tally);
-        let example = undecided.iter().find_map(tally)?;
+        let mut tallies = undecided.iter().filter_map(tally).peekable();
+        let example = *tallies.peek()?;
         let since = self.quiet_since()?;
-        tallies.all(|(_, [zeros, ones])| zeros.max(ones) < needed).then_some(Deadlock {
-            since,
-            undecided,
-            example,
-            needed,
-        })
+        let is_split = tallies.all(|(_, [zeros, ones])| zeros.max(ones) < needed);
+        is_split.then_some(Deadlock { since, undecided, example, needed })
     }
 
     /// Returns the reason why one process had a quorum for 0, and another a quorum for 1.
     pub(crate) fn conflicting_quorums(self) -> Option<Cause> {
         let quorum = |value| {
-            let (_, node, _) =
-                self.narrator().record().decisions(self.now).find(|(.., it)| *it == value)?;
+            let (_, node, _) = self.record().decisions(self.now).find(|(.., it)| *it == value)?;
             Some((node, voters(self.run.playhead(), node)?[usize::from(value)]))
         };
         let ((first, zeros), (second, ones)) = (quorum(0)?, quorum(1)?);

@@ -29,7 +29,7 @@ pub enum Trigger {
 impl Workbench<'_> {
     /// Returns the trigger of an abort at the time `at`, which is the first or the coordinator's.
     pub(super) fn abort_trigger(self, at: Time, node: NodeId) -> Trigger {
-        let events = self.narrator().record().state_changes(at);
+        let events = self.record().state_changes(at);
         let own = events.filter(|event| event.node == node && event.at == at);
         let before = own.take_while(|it| !matches!(it.kind, EventKind::Noted(Note::Decided(_))));
         match before.last().map(|event| &event.kind).filter(|_| self.params.is_manual()) {

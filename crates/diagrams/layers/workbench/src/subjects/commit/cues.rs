@@ -44,7 +44,7 @@ impl Workbench<'_> {
 
     /// Narrates the first votes for a value. With a manual start, it narrates the later ones too.
     fn vote_cues(self, vote: Bit) -> Vec<Cue> {
-        let (votes, record) = (self.votes(vote), self.narrator().record());
+        let (votes, record) = (self.votes(vote), self.record());
         let count = if self.params.is_manual() { votes.len() } else { 1 };
         let cue = |group: &[(Time, NodeId)]| {
             let (at, voters) = (group[0].0, group.iter().map(|it| it.1).collect::<NodeSet>());
@@ -74,7 +74,7 @@ impl Workbench<'_> {
     }
 
     fn fault_cues(self) -> Vec<Cue> {
-        let events = self.narrator().record().events_until(self.now).iter();
+        let events = self.record().events_until(self.now).iter();
         let cues = events.filter_map(|event| {
             let (at, name) = (event.at, marked(event.node));
             let crash = |text| Cue::new(CueKind::Crash, at, text).named(tr!("crash"));
@@ -128,7 +128,7 @@ impl Workbench<'_> {
 
     /// Narrates the coordinator's decision, and the time by which all processes have followed it.
     fn outcome_cues(self) -> Vec<Cue> {
-        let record = self.narrator().record();
+        let record = self.record();
         let mut cues = Vec::new();
         if let Some(decision @ (at, _, value)) =
             record.decisions(self.now).find(|&(_, decider, _)| decider == COORDINATOR)

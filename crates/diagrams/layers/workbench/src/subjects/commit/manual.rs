@@ -3,7 +3,7 @@
 //! Nothing happens in such a run unless an intervention causes it. The transaction starts on a
 //! command, and no timer expires by itself, so a hold or a slow network cannot change the episode.
 
-use super::AUTOMATIC;
+use super::TWO_PHASE_COMMIT;
 use super::atomic_commit::{self, COORDINATOR, START, VOTE_NO};
 use crate::descriptor::Descriptor;
 use crate::finding::Finding;
@@ -32,12 +32,12 @@ pub(crate) static MANUAL_COMMIT: Descriptor = Descriptor {
     plan: |_| Vec::new(),
     narrate: |bench| bench.in_sequence([bench.manual_cues(), bench.commit_cues()].concat()),
     finding: |bench, general| {
-        let record = bench.narrator().record();
+        let record = bench.record();
         let is_idle = bench.start_time().is_none()
             && record.running(bench.now).contains(COORDINATOR)
             && record.decisions(bench.now).next().is_none();
         let is_over = bench.run.known_end().is_some_and(|end| end <= bench.now);
-        match (AUTOMATIC.finding)(bench, general) {
+        match (TWO_PHASE_COMMIT.finding)(bench, general) {
             _ if is_idle => Finding::NotStarted,
             Finding::Unfinished(nodes) if is_over && !bench.undelivered_causes().is_empty() => {
                 Finding::Undelivered(nodes)
@@ -45,7 +45,7 @@ pub(crate) static MANUAL_COMMIT: Descriptor = Descriptor {
             finding => finding,
         }
     },
-    ..AUTOMATIC
+    ..TWO_PHASE_COMMIT
 };
 
 /// Makes a run end shortly after its last event.
@@ -156,7 +156,7 @@ impl Workbench<'_> {
     /// Moves simultaneous cues a microsecond apart, so that none displaces another. A scenario often
     /// puts a fault at the very time of a vote or a decision.
     fn in_sequence(self, mut cues: Vec<Cue>) -> Vec<Cue> {
-        let events = &self.narrator().record().events;
+        let events = &self.record().events;
         let restarts = |at| {
             events.iter().any(|it| {
                 (it.at, it.node) == (at, COORDINATOR) && matches!(it.kind, EventKind::Restarted(_))
@@ -183,7 +183,7 @@ impl Workbench<'_> {
     /// Narrates the wait for the start, the participants' timeouts and decisions, a repeated
     /// decision, and the wait in which the run ends.
     fn manual_cues(self) -> Vec<Cue> {
-        let (record, mut cues) = (self.narrator().record(), Vec::new());
+        let (record, mut cues) = (self.record(), Vec::new());
         if self.start_time() != Some(Time::ZERO) {
             cues.push(Cue::new(CueKind::Start, Time::ZERO, not_started()));
         }
@@ -228,7 +228,7 @@ impl Workbench<'_> {
 
     /// Narrates the end of a run in which processes still wait, although none is blocked.
     fn waiting_cue(self) -> Option<Cue> {
-        let record = self.narrator().record();
+        let record = self.record();
         let links = record.blocked_links.last().map_or(Time::ZERO, |(at, _)| *at);
         let at = self.start_time().and(self.quiet_since())?.max(links) + self.params.step();
         let waiting = record.undecided(at);

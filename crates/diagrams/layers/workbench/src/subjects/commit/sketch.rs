@@ -64,14 +64,13 @@ pub fn brief(bench: Workbench<'_>, detail: Detail) -> Sketch {
 /// Returns true if a participant is cut off, but does not miss the decision yet. It does so after
 /// its timeout, or after the decision unless the coordinator's crash or pause marks that moment.
 fn is_cut_harmless(bench: Workbench<'_>, periods: &[Period], period: &Period, now: Time) -> bool {
-    let record = bench.narrator().record();
+    let record = bench.record();
     let is_decided = record.decisions(now).any(|(_, node, _)| node == COORDINATOR);
     let stays_blocked = periods
         .iter()
         .any(|it| (it.node, it.phase, Some(it.start)) == (period.node, Phase::Blocked, period.end));
-    let has_asked = record.events_until(now).iter().any(|event| {
-        event.node == period.node && matches!(event.kind, EventKind::Noted(Note::Suspects(_)))
-    });
+    let has_asked =
+        record.notes_until(now).any(|it| it.1 == period.node && matches!(it.2, Note::Suspects(_)));
     period.obstacle == Some(Obstacle::Partition) && !has_asked && (!is_decided || stays_blocked)
 }
 
@@ -93,10 +92,11 @@ fn name_repeated_votes(sketch: &mut Sketch, periods: &[Period]) {
 /// process can tell that from a crash just before the send, which is how a textbook draws it. The
 /// cuts go too, if they only ever affect the messages of the crashed coordinator.
 fn remove_interrupted_sends(sketch: &mut Sketch, bench: Workbench<'_>) {
-    let events = &bench.narrator().record().events;
+    let events = &bench.record().events;
     sketch.messages.retain(|message| {
         let crash = (message.sent, COORDINATOR, &EventKind::Crashed);
-        message.from != COORDINATOR.index() || !message.ending.is_lost()
+        message.from != COORDINATOR.index()
+            || !message.ending.is_lost()
             || !events.iter().any(|it| (it.at, it.node, &it.kind) == crash)
     });
     let (cuts, coordinator) = (&sketch.cuts, &sketch.actors[COORDINATOR.index()]);
@@ -139,7 +139,7 @@ fn remark(period: &Period) -> Option<(String, Color)> {
 
 /// Returns true if a process timed out at the time of its latest event.
 fn has_timed_out(bench: Workbench<'_>, node: NodeId, now: Time) -> bool {
-    let events = bench.narrator().record().events_until(now).iter();
+    let events = bench.record().events_until(now).iter();
     let own = events.rev().filter(|event| event.node == node);
     let latest = own.clone().next().map(|event| event.at);
     own.take_while(|event| Some(event.at) == latest)

@@ -5,7 +5,6 @@
 
 use crate::Workbench;
 use crate::protocol::{Disk, Protocol, State};
-use diagram_kit::agreement::EventKind;
 use diagram_kit::cast::{Fill, Value, disc};
 use diagram_kit::state_diagram::{draw_transition, label_state};
 use diagram_kit::target::AgreementTarget;
@@ -38,7 +37,7 @@ impl Workbench<'_> {
     /// Returns the largest number of shares of a round's coin that one honest process holds.
     fn shares_held(self, round: u32) -> usize {
         let world = self.run.playhead();
-        let honest = NodeSet::first(world.size()).minus(self.narrator().record().byzantine);
+        let honest = NodeSet::first(world.size()).minus(self.record().byzantine);
         let shares = honest.iter().map(|node| match world.process_state(node) {
             Up(State::Coin(state)) | Down(Disk::Coin(Some(state))) => state.shares(round),
             Up(State::Rabin(state)) | Down(Disk::Rabin(Some(state))) => state.shares(round),
@@ -52,14 +51,14 @@ impl Workbench<'_> {
 
     /// Returns the coins that honest processes have revealed, starting with that of round 1.
     fn revealed_coins(self) -> Vec<Bit> {
-        let (record, mut coins) = (self.narrator().record(), Vec::new());
+        let (record, mut coins) = (self.record(), Vec::new());
         let mut seen = vec![0; record.proposals.len()];
-        for event in record.events_until(self.now) {
-            if let EventKind::Noted(Note::Flipped(value)) = event.kind
-                && !record.byzantine.contains(event.node)
+        for (_, node, note) in record.notes_until(self.now) {
+            if let Note::Flipped(value) = *note
+                && !record.byzantine.contains(node)
             {
-                seen[event.node.index()] += 1;
-                coins.extend((seen[event.node.index()] > coins.len()).then_some(value));
+                seen[node.index()] += 1;
+                coins.extend((seen[node.index()] > coins.len()).then_some(value));
             }
         }
         coins

@@ -78,12 +78,12 @@ impl Workbench<'_> {
                 hit: hit.symbol("decided"),
             })
         };
-        self.narrator().record().decisions(self.now).filter_map(band).collect()
+        self.record().decisions(self.now).filter_map(band).collect()
     }
 
     /// Returns the result of a run in which the generals have decided wrongly, or have all decided.
     pub(super) fn generals_headline(self, verdict: &Verdict) -> Headline {
-        let (record, count) = (self.narrator().record(), general_rounds(self.params));
+        let (record, count) = (self.record(), general_rounds(self.params));
         let decider = |value| record.decisions(self.now).find(|(.., it)| *it == value);
         let (title, sentence) = match [0, ORDER].map(|it| Some(marked(decider(it)?.1))) {
             [Some(name), _] if !record.byzantine.contains(COMMANDER) => (
