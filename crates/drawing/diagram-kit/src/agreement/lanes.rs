@@ -5,19 +5,19 @@
 //! symbols of the events on them. A *hit* is a region that the reader can point at.
 
 use super::record::{EventKind, RecordedEvent};
-use super::{Narrator, ObservableConsensus, glyph};
+use super::{Narrator, ObservableConsensus, actor, glyph};
 use crate::bars;
 use crate::lanes::{self, MessageStyle};
 use crate::lanes_view::{Band, LanesView, Message};
 use crate::parts::label::{first_fit, is_free, try_fit};
+use crate::record::Outage;
 use crate::target::AgreementTarget;
-use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;
 use machine::{Machine, NodeId, Time};
 use protocols::consensus::Note;
 use scene::space_time::{self, OUTAGE, Rank};
-use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TEXT, Target, layout, metrics};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TEXT, layout, metrics};
 
 /// The shading of the period in which message delays are unbounded.
 pub const UNBOUNDED: Style = Style::fill(Color::Red).alpha(16);
@@ -141,14 +141,8 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
             (it.id.0, (it.from, it.to), it.sent, it.ended, lost, &it.msg)
         });
         let in_flight = world.in_flight_messages().map(|it| {
-            (
-                it.id.0,
-                (it.from, it.to),
-                it.sent,
-                it.apparent_due(world.now()),
-                it.loss.is_some(),
-                &it.msg,
-            )
+            let until = it.apparent_due(world.now());
+            (it.id.0, (it.from, it.to), it.sent, until, it.loss.is_some(), &it.msg)
         });
         let (mut messages, mut contents, mut heartbeats) = (Vec::new(), Vec::new(), 0);
         for (id, ends, sent, until, lost, content) in ended.chain(in_flight) {
@@ -163,7 +157,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         let count = world.size();
         let lanes = layout::Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
         let lane_of = (0..count).map(Some).collect();
-        let bands = crash_bands(input.narrator.record().events_until(world.now()), world.now());
+        let bands = crash_bands(&input.narrator.record().outages(world.now()));
         let drawing = LanesView { lanes, lane_of, now: world.now(), messages, bands };
         Self { input, drawing, contents, heartbeats, from }
     }
@@ -181,10 +175,9 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         for (lane, &proposal) in record.proposals.iter().enumerate() {
             let (y, node) = (lanes.y(lane), NodeId(lane as u8));
             let (from, to) = (Point::new(rect.x, y), Point::new(rect.right(), y));
-            let name = node.to_string();
             let name_box = (lane, name_x, name_width);
             let name_area = space_time::draw_lane(scene, lanes, name_box, &marked(node), false);
-            let target = Target::from(RunTarget::Process(&name));
+            let target = actor(node);
             let description = self.input.narrator.describe_process(node);
             let lane_hit = Hit::pointer_only(
                 target.clone(),
@@ -391,21 +384,12 @@ fn value_size(lane_height: f32) -> f32 {
 }
 
 /// Returns a band for each period in which a process is down.
-fn crash_bands(events: &[RecordedEvent], now: Time) -> Vec<Band> {
-    let mut bands: Vec<Band> = Vec::new();
-    for &RecordedEvent { at, node, ref kind } in events {
-        if *kind == EventKind::Crashed {
-            let name = node.to_string();
-            let label = tr!("{name} has crashed", name = marked(node));
-            let hit = Hit::pointer_only(RunTarget::Process(&name), label, Rect::default());
-            let (texts, hit) = (vec![tr!("crashed").to_owned()], hit.symbol("crashed"));
-            bands.push(Band { node, period: (at, now), texts, outline: OUTAGE, hit });
-        } else if matches!(kind, EventKind::Restarted(_))
-            && let Some(band) = bands.iter_mut().rfind(|band| band.node == node)
-        {
-            let (_, end) = &mut band.period;
-            *end = at;
-        }
-    }
-    bands
+fn crash_bands(outages: &[Outage]) -> Vec<Band> {
+    let band = |&Outage { node, from, to, .. }: &Outage| {
+        let label = tr!("{name} has crashed", name = marked(node));
+        let hit = Hit::pointer_only(actor(node), label, Rect::default()).symbol("crashed");
+        let texts = vec![tr!("crashed").to_owned()];
+        Band { node, period: (from, to), texts, outline: OUTAGE, hit }
+    };
+    outages.iter().filter(|it| it.is_crash).map(band).collect()
 }

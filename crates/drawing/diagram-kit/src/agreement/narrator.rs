@@ -11,7 +11,7 @@ use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Note;
 use scene::Target;
-use sim::{Intervention, LossReason, MsgId};
+use sim::{LossReason, MsgId};
 
 /// A consensus run together with the terms that are used to describe it.
 pub struct Narrator<'a, P: ObservableConsensus> {
@@ -115,8 +115,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
         let (id, content) = (message.id, P::describe_message(message.msg));
         let [from, to] = [message.ends.0, message.ends.1].map(marked);
         let [sent, until] = [message.sent, message.until].map(self.format_time);
-        let drop = Intervention::Drop(MsgId(id));
-        let is_readers_drop = self.run.setup().inputs.iter().any(|it| it.intervention == drop);
+        let is_readers_drop = self.is_dropped(MsgId(id));
         let outcome = match message.outcome {
             Outcome::InFlight => tr!("Sent at {sent}, due at {until}."),
             Outcome::Held => tr!("Sent at {sent}, and held until its release."),
@@ -165,7 +164,13 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
         self.messages().find(|message| message.id == id)
     }
 
-    fn event(self, index: usize) -> Option<&'a RecordedEvent> {
+    fn message_at(self, target: &Target) -> Option<MessageView<'a, P>> {
+        let Some(RunTarget::Message(id)) = target.decode() else { return None };
+        self.message(id)
+    }
+
+    fn event_at(self, target: &Target) -> Option<&'a RecordedEvent> {
+        let Some(AgreementTarget::Event(index)) = target.decode() else { return None };
         self.record().events.get(index)
     }
 
@@ -214,54 +219,32 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
 
     /// Returns the full description of a message, an event or a process.
     pub fn describe(self, target: &Target) -> Option<String> {
-        match (target.decode(), target.decode()) {
-            (Some(RunTarget::Message(id)), _) => Some(self.describe_message(&self.message(id)?)),
-            (_, Some(AgreementTarget::Event(id))) => Some(self.describe_dated(self.event(id)?)),
-            (Some(RunTarget::Process(name)), _) => {
-                self.node(name).map(|node| self.describe_process(node))
-            }
-            _ => None,
+        match target.decode() {
+            Some(RunTarget::Message(id)) => Some(self.describe_message(&self.message(id)?)),
+            Some(RunTarget::Process(name)) => Some(self.describe_process(self.node(name)?)),
+            _ => Some(self.describe_dated(self.event_at(target)?)),
         }
     }
 
     /// Returns the times of a message or an event that the reader can jump to.
     pub fn time_jumps(self, target: &Target) -> Vec<diagram::TimeJump> {
-        match (target.decode(), target.decode()) {
-            (Some(RunTarget::Message(id)), _) => {
-                self.message(id).map_or_else(Vec::new, |message| {
-                    let mut jumps = message_jumps((message.sent, message.until));
-                    jumps.pop_if(|_| matches!(message.outcome, Outcome::Held));
-                    jumps
-                })
-            }
-            (_, Some(AgreementTarget::Event(id))) => self
-                .event(id)
-                .map(|event| (event.at, tr!("Go to this event")))
-                .into_iter()
-                .collect(),
-            _ => Vec::new(),
+        if let Some(message) = self.message_at(target) {
+            let mut jumps = message_jumps((message.sent, message.until));
+            jumps.pop_if(|_| matches!(message.outcome, Outcome::Held));
+            return jumps;
         }
+        self.event_at(target).map_or_default(|event| vec![(event.at, tr!("Go to this event"))])
     }
 
     /// Returns the events that a message caused, or the messages that caused an event.
     pub fn related_targets(self, target: &Target) -> Vec<Target> {
-        match (target.decode(), target.decode()) {
-            (Some(RunTarget::Message(id)), _) => {
-                self.message(id).map_or_else(Vec::new, |message| {
-                    let events = self.record().events.iter().enumerate();
-                    let caused = events
-                        .filter(|(_, event)| message.caused(event))
-                        .map(|(index, _)| AgreementTarget::Event(index).into());
-                    caused.collect()
-                })
-            }
-            (_, Some(AgreementTarget::Event(id))) => {
-                self.event(id).map_or_else(Vec::new, |event| {
-                    let causes = self.messages().filter(|message| message.caused(event));
-                    causes.map(|message| RunTarget::Message(message.id).into()).collect()
-                })
-            }
-            _ => Vec::new(),
+        if let Some(message) = self.message_at(target) {
+            let events = self.record().events.iter().enumerate();
+            let caused = events.filter(|(_, event)| message.caused(event));
+            return caused.map(|(index, _)| AgreementTarget::Event(index).into()).collect();
         }
+        let Some(event) = self.event_at(target) else { return Vec::new() };
+        let causes = self.messages().filter(|message| message.caused(event));
+        causes.map(|message| RunTarget::Message(message.id).into()).collect()
     }
 }

@@ -3,7 +3,7 @@
 //! A diagram's own drops and delays belong to its crashes and its adversary, so they do not count.
 
 use super::{Narrator, ObservableConsensus};
-use crate::parts::text::series;
+use crate::parts::text::{ids, series};
 use figure::names::node::marked;
 use figure::run::Run as _;
 use figure::{Cause, Cue, CueKind, Fact, FactKind};
@@ -37,7 +37,7 @@ fn list(nodes: NodeSet) -> String {
 }
 
 impl<'a, P: ObservableConsensus> Narrator<'a, P> {
-    fn is_dropped(self, id: MsgId) -> bool {
+    pub(super) fn is_dropped(self, id: MsgId) -> bool {
         self.run.setup().inputs.iter().any(|it| it.intervention == Intervention::Drop(id))
     }
 
@@ -149,8 +149,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
                 Obstacle::Hold => FactKind::MessagesHeld,
                 Obstacle::Partition | Obstacle::Cut => FactKind::Partitioned,
             };
-            let ids: Vec<_> = nodes.iter().map(|node| node.to_string()).collect();
-            Some(Cause::new(Fact::new(kind).with("nodes", ids.join(",")), sentence))
+            Some(Cause::new(Fact::new(kind).with("nodes", ids(nodes)), sentence))
         };
         let obstacles = [Obstacle::Loss, Obstacle::Hold, Obstacle::Partition, Obstacle::Cut];
         obstacles.into_iter().filter_map(cause).collect()

@@ -84,18 +84,6 @@ pub fn replica(id: NodeId) -> String {
     tr!("Replica {name}", name = node::marked(id))
 }
 
-/// Returns the names of a set of processes: `A B C`.
-fn nodes(names: NodeNames, set: NodeSet) -> String {
-    let mut all = String::new();
-    for node in set.iter() {
-        if !all.is_empty() {
-            all.push(' ');
-        }
-        all.push_str(&names.name(node));
-    }
-    all
-}
-
 /// Formats servers for a field of a fact: `A,B,D`.
 pub fn ids(servers: NodeSet) -> String {
     servers.iter().map(|server| server.to_string()).collect::<Vec<_>>().join(",")

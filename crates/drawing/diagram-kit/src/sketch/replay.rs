@@ -1,7 +1,7 @@
 //! Simulates a run again, to record it as a sketch. Runs that are not sketched pay nothing.
 
+use crate::parts::text::shown_name;
 use figure::RunTarget;
-use figure::names::node::marked;
 use figure::sketch::{Actor, CLIENTS_MAX, Ending, Look, Message, NODES_MAX, Sketch, Status, Value};
 use i18n::tr;
 use machine::{Machine, NodeId, NodeSet, Time};
@@ -60,8 +60,7 @@ impl<M: Machine> Replay<'_, M> {
         let host = self.setup.colocated_with.get(node.index()).filter(|host| host.0 < servers);
         Actor {
             target: RunTarget::Process(&id).into(),
-            name: client
-                .map_or_else(|| marked(&id), |index| tr!("Client {number}", number = index + 1)),
+            name: shown_name(self.names, node),
             home: client.map(|index| usize::from(host.map_or(index % servers, |host| host.0))),
             looks: Vec::new(),
         }

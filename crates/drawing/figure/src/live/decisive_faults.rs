@@ -5,8 +5,9 @@
 //! Both are facts about two runs. The fault test of "Why?" also samples other seeds.
 
 use super::Figure;
+use super::any_params::Params;
 use super::experiment::resting_time;
-use super::script::{restoring_cure, without_faults};
+use super::script::restoring_cure;
 use super::stretch::end_of;
 use crate::{Explanation, Tone};
 use i18n::tr;
@@ -34,13 +35,9 @@ impl DecisiveFaults {
 }
 
 impl Figure {
-    /// Returns the random faults, if they have decided the result at the time `at`.
-    pub(super) fn decisive_faults(&self, at: Time) -> Option<DecisiveFaults> {
-        let calm = without_faults(&self.params, self.entry.specs);
-        // The second run of a pair has random faults of its own.
-        if *calm == *self.params || self.timing.pair().is_some() {
-            return None;
-        }
+    /// Returns the random faults, which the settings `calm` lack, if they have decided the result
+    /// at the time `at`.
+    pub(super) fn decisive_faults(&self, calm: &Params, at: Time) -> Option<DecisiveFaults> {
         let own = self.instance.outcome(at);
         if own.explanation().is_some() {
             return None;

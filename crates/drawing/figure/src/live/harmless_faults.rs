@@ -7,6 +7,7 @@
 //! run lacks the result.
 
 use super::Figure;
+use super::any_params::Params;
 use super::decisive_faults::DecisiveFaults;
 use super::experiment::resting_time;
 use super::instance::Instance;
@@ -15,7 +16,7 @@ use crate::run::FaultEvent;
 use crate::{Cue, CueKind, Frame, MilestoneId, MilestoneResult, RunTarget, Tone};
 use i18n::tr;
 use machine::Time;
-use scene::{PlacedPane, Rect, Scene};
+use scene::{PlacedPane, Playback, Rect, Scene};
 
 /// The share by which a measured result may differ from that of the control run.
 const MAGNITUDE_TOLERANCE: f64 = 0.1;
@@ -64,7 +65,7 @@ fn loss_marks(run: &mut dyn Instance, at: Time, panes: &[PlacedPane]) -> Vec<Rec
     scene.panes = panes.to_vec();
     run.seek(at);
     run.sync_to_playhead();
-    run.draw(WIDE, &mut scene);
+    run.draw(WIDE, Playback::PAUSED, &mut scene);
     scene.hits.iter().filter(|hit| hit.symbol == LOST).map(|hit| hit.rect).collect()
 }
 
@@ -105,19 +106,21 @@ impl Figure {
         }
         let (now, mut cached) = (self.now(), self.fault_note.borrow_mut());
         cached.take_if(|(at, _)| *at != now);
-        let test = || {
-            let harmless = self.test_faults(now).map(FaultEffect::Harmless);
-            (now, harmless.or_else(|| self.decisive_faults(now).map(FaultEffect::Decisive)))
-        };
-        cached.get_or_insert_with(test).1.clone()
+        cached.get_or_insert_with(|| (now, self.compare_with_control(now))).1.clone()
     }
 
-    fn test_faults(&self, at: Time) -> Option<HarmlessFaults> {
-        let (run, calm) = (&*self.instance, without_faults(&self.params, self.entry.specs));
+    fn compare_with_control(&self, at: Time) -> Option<FaultEffect> {
+        let calm = without_faults(&self.params, self.entry.specs);
         // The second run of a pair has random faults of its own.
-        if *calm == *self.params || run.faults().is_none() || self.timing.pair().is_some() {
+        if *calm == *self.params || self.timing.pair().is_some() {
             return None;
         }
+        let harmless = self.harmless_faults(&calm, at).map(FaultEffect::Harmless);
+        harmless.or_else(|| self.decisive_faults(&calm, at).map(FaultEffect::Decisive))
+    }
+
+    fn harmless_faults(&self, calm: &Params, at: Time) -> Option<HarmlessFaults> {
+        let run = Some(&*self.instance).filter(|run| run.faults().is_some())?;
         let cues = episode(run, at);
         let keys = cues.iter().flat_map(|cue| &cue.key_messages);
         let keys: Vec<RunTarget<'_>> = keys.filter_map(|it| it.target.decode()).collect();

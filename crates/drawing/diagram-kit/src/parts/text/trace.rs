@@ -1,6 +1,6 @@
 //! The English wording of interventions in traces, which programs read and which never changes.
 
-use super::{LISTED_MAX, key, nodes};
+use super::{LISTED_MAX, key};
 use machine::NodeSet;
 use machine::command::Request;
 use sim::{Intervention, NodeNames};
@@ -13,7 +13,8 @@ pub fn intervention_in_trace(names: NodeNames, action: &Intervention) -> String 
             format!("part {} from the others", partition_groups(names, groups))
         }
         Intervention::Partition(groups) => {
-            let groups: Vec<String> = groups.iter().map(|group| nodes(names, *group)).collect();
+            let members = |group: &NodeSet| Vec::from_iter(group.iter().map(|it| names.name(it)));
+            let groups: Vec<String> = groups.iter().map(|group| members(group).join(" ")).collect();
             format!("part {} from the others", groups.join(" | "))
         }
         Intervention::CutOneWay(a, b) => format!("cut {} to {}, one way", name(a), name(b)),
