@@ -32,7 +32,7 @@ pub enum Disruption {
 /// Returns the winners of all elections so far, and those that still act as leaders.
 fn leaders(report: &ClusterReport<'_>) -> [Vec<Leader>; 2] {
     let (mut elected, mut acting) = (Vec::new(), Vec::<Leader>::new());
-    for event in report.record.events.iter().take_while(|it| it.at <= report.now) {
+    for event in report.record.events_until(report.now) {
         match event.kind {
             EventKind::Noted(StoreEvent::BecameLeader(term)) => {
                 // Delayed votes can elect a leader after the leader of a later term.
@@ -41,8 +41,7 @@ fn leaders(report: &ClusterReport<'_>) -> [Vec<Leader>; 2] {
                 }
             }
             EventKind::Crashed
-            | EventKind::Noted(StoreEvent::SteppedDown)
-            | EventKind::Noted(StoreEvent::Deposed(..)) => {
+            | EventKind::Noted(StoreEvent::SteppedDown | StoreEvent::Deposed(..)) => {
                 acting.retain(|it| it.0 != event.node);
             }
             _ => {}
@@ -89,9 +88,8 @@ impl Disruption {
 
     /// Returns the result at the end of a run in which no write has failed or been lost.
     pub fn headline(self, report: &ClusterReport<'_>) -> Headline {
-        let acknowledged =
-            tr!("{count} write acknowledged"
-                | "{count} writes acknowledged" % report.shown_total().writes);
+        let acknowledged = tr!("{count} write acknowledged"
+            | "{count} writes acknowledged" % report.shown_total().writes);
         let (title, sentence) = match self {
             Self::TwoLeaders([(old, old_term), (new, new_term)], open) => {
                 let (old, new) = (report.name(old), report.name(new));
@@ -150,7 +148,7 @@ impl Disruption {
         let report = &at.report;
         match self {
             Self::TwoLeaders([(old, _), new], _) => {
-                let targets = vec![report.target(old), report.target(new.0)];
+                let targets = vec![report.actor(old), report.actor(new.0)];
                 let stale = tr!(
                     "{name} has not stepped down yet, but it can commit no new write.",
                     name = report.name(old)
@@ -194,7 +192,7 @@ fn minority(at: ClusterAt<'_, Cap>, node: NodeId) -> Option<Cause> {
             .record
             .events
             .iter()
-            .any(|it| matches!(it.kind, EventKind::Noted(StoreEvent::Admin(_))));
+            .any(|it| matches!(it.kind.note(), Some(StoreEvent::Admin(_))));
     let is_running = !report.record.outages(now).iter().any(|it| it.node == node && it.to == now);
     let votes = (report.servers() / 2 + 1) as u8;
     report

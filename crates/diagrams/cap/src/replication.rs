@@ -67,9 +67,9 @@ enum Finding {
 }
 
 fn snapshot(report: &ClusterReport<'_>) -> Option<(Finding, Time)> {
-    let mut past = report.record.events.iter().take_while(|it| it.at <= report.now);
-    past.find_map(|it| {
-        Some((Finding::Snapshot(it.node, it.kind.note()?.installed_snapshot()?), it.at))
+    let mut notes = report.record.notes_until(report.now);
+    notes.find_map(|(at, node, note)| {
+        Some((Finding::Snapshot(node, note.installed_snapshot()?), at))
     })
 }
 
@@ -223,6 +223,6 @@ impl Outcome for ReplicationOutcome<'_> {
             Finding::Acknowledged(_) => return None,
             Finding::Disrupted(disruption) => return disruption.reason(self.at),
         };
-        Some(Reason::new(kind, text, node.map(|it| report.target(it)).into_iter().collect()))
+        Some(Reason::new(kind, text, node.map(|it| report.actor(it)).into_iter().collect()))
     }
 }

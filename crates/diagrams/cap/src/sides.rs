@@ -34,8 +34,7 @@ pub fn outcomes(report: &ClusterReport<'_>) -> Vec<SideOutcome> {
     }
     let (mut largest, mut others) = (Vec::new(), Vec::new());
     for request in requests {
-        let past = changes.partition_point(|change| change.at <= request.invoked);
-        if let [first, _, ..] = changes[past.saturating_sub(1)].components[..] {
+        if let [first, _, ..] = report.record.connectivity_at(request.invoked).components[..] {
             let is_on_largest = first.contains(report.home(request.id.client));
             if is_on_largest { &mut largest } else { &mut others }.push(request);
         }

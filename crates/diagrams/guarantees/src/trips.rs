@@ -107,9 +107,7 @@ pub fn emitters(
     (replica, at): (NodeId, Time),
     is_error: bool,
 ) -> Vec<(u8, Source)> {
-    let events = &report.record.events;
-    let events = &events[events.partition_point(|event| event.at < at)..];
-    let events = &events[..events.partition_point(|event| event.at == at)];
+    let events = report.record.events_at(at);
     let mut emitters = Vec::new();
     let mut collect = |note: fn(u8) -> Note, source| {
         for service in 0..graph.standalone.len() as u8 {

@@ -174,9 +174,7 @@ impl<'a> NarratedRun<'a> {
     fn agrees_with(&self, other: &Self, at: Time) -> bool {
         let [own, other] = [self, other].map(|run| {
             let record = run.report.record;
-            let later = &record.events[record.events.partition_point(|event| event.at < at)..];
-            let network = record.connectivity_at(at);
-            (&later[..later.partition_point(|event| event.at == at)], network)
+            (record.events_at(at), record.connectivity_at(at), record.blocked_at(at))
         });
         own == other
     }

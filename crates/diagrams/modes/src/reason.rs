@@ -64,7 +64,7 @@ pub fn reason(finding: Finding, params: &Params, report: &ClusterReport<'_>) -> 
                 "A term has at most one leader. Even a chosen successor must win an election in a \
                  higher term, and its voters then reject the old leader."
             );
-            Some(Reason::new("transfer", text, vec![report.target(transfer.new.leader)]))
+            Some(Reason::new("transfer", text, vec![report.actor(transfer.new.leader)]))
         }
         Finding::Floor => floor(params, report),
         Finding::Unnoticed(period) if period.mode != Mode::Target => None,
@@ -88,7 +88,7 @@ fn floor(params: &Params, report: &ClusterReport<'_>) -> Option<Reason> {
         let peers = report.group(down);
         text = sentences(&text, &tr!("{peers} was down." | "{peers} were down." % down.len()));
     }
-    let reason = Reason::new("floor", text, vec![report.target(server)]);
+    let reason = Reason::new("floor", text, vec![report.actor(server)]);
     Some(reason.stating(heard_fact(server, heard, at)).rests_on(at))
 }
 
@@ -97,7 +97,7 @@ fn wrong_mode(params: &Params, report: &ClusterReport<'_>, period: ModePeriod) -
     let (server, name) = (period.server, report.name(period.server));
     let targets = vec![
         ModesTarget::Period(Server(server), period.start.as_us()).into(),
-        report.target(server),
+        report.actor(server),
     ];
     let degradation = |time: Time| {
         let (at, .., heard) = report

@@ -162,8 +162,7 @@ impl Causes<'_> {
     /// Returns the time and the server of the last promotion to primary, if a server has truncated
     /// its log at `at`, and the promoted server has been running since its promotion.
     fn failover_before(self, at: Time) -> Option<(Time, NodeId)> {
-        let events = &self.report.record.events;
-        let past = &events[..events.partition_point(|it| it.at <= at)];
+        let past = self.report.record.events_until(at);
         let index = past.iter().rposition(|it| {
             it.kind.note().and_then(|it| it.notable_kind()) == Some(CueKind::NewMaster)
         })?;

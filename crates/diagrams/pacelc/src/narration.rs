@@ -260,7 +260,7 @@ fn narrate_scenario(narrator: &Narrator<'_>, report: &ClusterReport<'_>) -> Vec<
 fn confinement(report: &ClusterReport<'_>, request: &ClientOperation) -> Option<NodeSet> {
     let (home, start) = (report.receiver(request), request.invoked);
     let end = request.ended.unwrap_or(start);
-    let network = report.record.connectivity_at(end)?;
+    let network = report.record.connectivity_at(end);
     let reachable = report.reachable_servers(home, start);
     // Under a one-way fault, a request can reach servers that are not on its side.
     let is_split = network.at <= start && network.components.len() > 1 && network.one_way.is_none();

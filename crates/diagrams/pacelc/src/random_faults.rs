@@ -47,7 +47,7 @@ impl RandomFault {
     fn of_missing_leader(record: &Record, Failure { at, node, .. }: Failure) -> Option<Self> {
         // Returns true if the side of `node` is a majority without the servers that are `missing`.
         let has_majority = |node: NodeId, at: Time, missing: NodeSet| {
-            let sides = record.connectivity_at(at).map_or_default(|it| &it.components[..]);
+            let sides = &record.connectivity_at(at).components;
             let count: usize = sides.iter().map(|side| side.len()).sum();
             sides.iter().any(|side| side.contains(node) && 2 * side.minus(missing).len() > count)
         };

@@ -4,13 +4,14 @@
 
 use super::diagram::cluster_config;
 use super::params::{Params, QuorumKind};
+use diagram_kit::batch::Batch;
 use figure::{Action, ActionId, MenuItem, Metric};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use params::Parameters;
 use protocols::store::client::{Op, Outcome, Value};
 use protocols::store::register::Abd;
-use store_kit::cluster::{ClientOperation, ClusterReport, ViolationSearch};
+use store_kit::cluster::{ClientOperation, Cluster, ClusterReport, HistoryRecorder};
 
 /// Settings that make inversions likely: many concurrent operations, reordered messages, and no
 /// write-back.
@@ -31,7 +32,9 @@ pub struct InversionSearch {
     user_params: Option<Params>,
     /// The result of [`stress_params`] for them. Many changes by the user leave it the same.
     search_params: Option<Params>,
-    search: Option<ViolationSearch<u64, Abd>>,
+    runs: Option<Batch<u64, Cluster<Abd>, HistoryRecorder>>,
+    /// The number of finished runs that were not linearizable.
+    violations: u64,
 }
 
 impl InversionSearch {
@@ -41,7 +44,11 @@ impl InversionSearch {
             self.user_params = Some(params.clone());
             self.restart(stress_params(params));
         }
-        self.search.as_mut().is_some_and(|search| search.work(events))
+        let Some(runs) = &mut self.runs else { return false };
+        if let Some(finished) = runs.work(events) {
+            self.violations += u64::from(finished.record.violation_time().is_some());
+        }
+        runs.remaining() > 0
     }
 
     /// Restarts the search, unless its parameters are unchanged.
@@ -54,18 +61,15 @@ impl InversionSearch {
             config.seed = seed;
             config.trial(seed, stressed.values.length)
         };
-        self.search = Some(ViolationSearch::new((1..=RUNS).map(run)));
+        (self.runs, self.violations) = (Some(Batch::new((1..=RUNS).map(run))), 0);
         self.search_params = Some(stressed);
     }
 
     /// Returns the share of runs that were not linearizable, once the search has finished.
     pub fn metrics(&self) -> Option<Metric> {
-        let search = self.search.as_ref().filter(|search| search.is_done())?;
-        Some(Metric::percent(
-            "contradicted",
-            tr!("non-linearizable runs without write-back"),
-            search.violation_counts(|_| true),
-        ))
+        self.runs.as_ref().filter(|runs| runs.remaining() == 0)?;
+        let label = tr!("non-linearizable runs without write-back");
+        Some(Metric::percent("contradicted", label, (self.violations, RUNS)))
     }
 }
 

@@ -136,7 +136,7 @@ fn gathering(
     let is_single_write = !is_read && params.values.single_writer;
     if operation.lost_in_network
         || (is_single_write && home != NodeId(0))
-        || report.record.outages(Time::MAX).iter().any(|outage| outage.covers(home, at))
+        || report.record.down_at(at).union(report.record.paused_at(at)).contains(home)
     {
         return None;
     }

@@ -11,9 +11,7 @@ use sim::LossReason;
 /// Returns the names of the replicas that have crashed by the time `at`, if there are any. Some may
 /// have restarted long ago, so a text must not present them as a cause.
 pub fn crashed_by(report: &ClusterReport<'_>, at: Time) -> Option<String> {
-    let outages = report.record.outages(at);
-    let crashes = outages.iter().filter(|it| it.is_crash && it.node.index() < report.servers());
-    let crashed: NodeSet = crashes.map(|outage| outage.node).collect();
+    let crashed = report.crashed_servers(at);
     (!crashed.is_empty()).then(|| list(report.names, crashed))
 }
 

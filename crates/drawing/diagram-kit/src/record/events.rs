@@ -93,6 +93,12 @@ impl<P, N, R> RunRecord<P, N, R> {
         &self.events[..self.events.partition_point(|event| event.at <= now)]
     }
 
+    /// Returns the events at exactly the time `at`.
+    pub fn events_at(&self, at: Time) -> &[Event<N>] {
+        let past = self.events_until(at);
+        &past[past.partition_point(|event| event.at < at)..]
+    }
+
     /// Returns the time, the process and the content of each note up to `now`.
     pub fn notes_until(&self, now: Time) -> impl DoubleEndedIterator<Item = (Time, NodeId, &N)> {
         self.events_until(now).iter().filter_map(|it| Some((it.at, it.node, it.kind.note()?)))

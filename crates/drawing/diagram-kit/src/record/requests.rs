@@ -4,7 +4,6 @@
 //! report belongs to one attempt and has a time, so that a sentence cannot join the facts of two
 //! attempts, or state a fact before it has happened.
 
-use super::{LoggedMessage, RunRecord};
 use machine::{NodeId, OpId, Time};
 
 /// One sending of a request.
@@ -82,21 +81,5 @@ impl<R> RequestLog<R> {
     pub(super) fn rewind_to(&mut self, (attempts, reports): (usize, usize)) {
         self.attempts.truncate(attempts);
         self.reports.truncate(reports);
-    }
-}
-
-impl<P, N, R> RunRecord<P, N, R> {
-    /// Returns an attempt's replies up to `now`: the logged messages about its request that its server
-    /// has received from other servers, between this attempt and the next.
-    pub fn replies(&self, attempt: &Attempt, now: Time) -> Vec<&LoggedMessage<P>> {
-        let &Attempt { request, number, server, sent } = attempt;
-        let next = self.requests.attempts(request, sent, now).find(|it| it.number > number);
-        let period = sent..=next.map_or(now, |it| it.sent);
-        let is_reply = |it: &&LoggedMessage<P>| {
-            it.operation == Some(request)
-                && (it.to == server && it.from != request.client)
-                && it.arrival().is_some_and(|at| period.contains(&at))
-        };
-        self.messages.sent_during(Time::ZERO, *period.end()).iter().filter(is_reply).collect()
     }
 }

@@ -7,7 +7,7 @@
 mod inversions;
 mod tally;
 
-use super::record::{Connectivity, Record};
+use super::record::Record;
 use super::stale_reads::{aborted_writes, stale_reads};
 use super::store::{NEVER_WRITTEN, SHOWN_KEY};
 use super::text;
@@ -152,8 +152,13 @@ const SEARCH_STEPS: u64 = 4_000;
 /// The smallest number of new operations for which intermediate results are collected.
 const NEW_OPERATIONS_MIN: usize = 32;
 
-/// A read at its invocation. The value is a placeholder until the read returns.
-const PENDING_READ: RegisterOp = RegisterOp::Read(0);
+/// Returns an operation as the checkers take it. A read's value is a placeholder until it returns.
+pub fn register_op(op: Op) -> RegisterOp {
+    match op {
+        Op::Read(_) => RegisterOp::Read(0),
+        Op::Write(_, value) => RegisterOp::Write(value),
+    }
+}
 
 impl HistoryAnalysis {
     /// Creates an empty analysis for a run with `servers` servers.
@@ -271,17 +276,13 @@ impl HistoryAnalysis {
         let mut history = History::default();
         for (at, is_invocation, index) in events {
             let (operation, op) = (&self.operations[index], index as u32);
-            let (key, written) = match operation.op {
-                Op::Read(key) => (key, None),
-                Op::Write(key, value) => (key, Some(RegisterOp::Write(value))),
-            };
+            let (client, request) = (operation.id.client.0.into(), register_op(operation.op));
             if is_invocation {
-                let register_op = written.unwrap_or(PENDING_READ);
-                history.invoke(at, operation.id.client.0.into(), key.into(), register_op);
+                history.invoke(at, client, operation.op.key().into(), request);
                 continue;
             }
-            match (written, operation.outcome) {
-                (Some(write), Some(Outcome::Written)) => history.ok(op, at, write),
+            match (operation.op, operation.outcome) {
+                (Op::Write(..), Some(Outcome::Written)) => history.ok(op, at, request),
                 (_, Some(Outcome::Read(value, _))) => history.ok(op, at, RegisterOp::Read(value)),
                 (_, Some(Outcome::Refused)) => history.fail(op, at),
                 _ => history.info(op, at),
@@ -319,11 +320,7 @@ impl HistoryAnalysis {
     fn consume(&mut self, at: Time, note: ClientNote, record: &Record) {
         match note {
             ClientNote::Invoked(id, op) => {
-                let (key, register_op) = match op {
-                    Op::Read(key) => (key, PENDING_READ),
-                    Op::Write(key, value) => (key, RegisterOp::Write(value)),
-                };
-                self.checker.invoke(at, id.client.0.into(), key.into(), register_op);
+                self.checker.invoke(at, id.client.0.into(), op.key().into(), register_op(op));
                 self.operations.push(ClientOperation {
                     id,
                     op,
@@ -453,11 +450,4 @@ impl HistoryAnalysis {
         });
         last_write.is_some_and(|write| record.expiry(key, write.invoked, ended).is_some())
     }
-}
-
-/// Returns the connectivity at `now`.
-pub fn connectivity_at(record: &Record, now: Time) -> &Connectivity {
-    let changes = &record.connectivity_changes;
-    let past_count = changes.partition_point(|connectivity| connectivity.at <= now);
-    &changes[past_count.saturating_sub(1)]
 }

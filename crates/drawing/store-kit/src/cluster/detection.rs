@@ -1,6 +1,5 @@
 //! Queries that compare the servers' view of failures with the actual state of the network.
 
-use super::analysis::connectivity_at;
 use super::record::{EventKind, StoreEvent};
 use super::report::ClusterReport;
 use machine::{NodeId, NodeSet, Time};
@@ -11,11 +10,8 @@ impl ClusterReport<'_> {
     /// Returns the servers' mode changes up to `now`, in time order. Each change includes the set
     /// of servers that the server had recently heard from.
     pub fn mode_changes(&self) -> impl Iterator<Item = (Time, NodeId, Mode, NodeSet)> {
-        let events = self.record.events.iter().take_while(|event| event.at <= self.now);
-        events.filter_map(|event| match event.kind {
-            EventKind::Noted(StoreEvent::ModeChanged(mode, heard)) => {
-                Some((event.at, event.node, mode, heard))
-            }
+        self.record.notes_until(self.now).filter_map(|(at, node, note)| match *note {
+            StoreEvent::ModeChanged(mode, heard) => Some((at, node, mode, heard)),
             _ => None,
         })
     }
@@ -23,20 +19,16 @@ impl ClusterReport<'_> {
     /// Returns the mode changes of the services in front of the servers up to `now`, in time order.
     /// Each change includes the index of the service.
     pub fn service_mode_changes(&self) -> impl Iterator<Item = (Time, NodeId, u8, Mode)> {
-        let events = self.record.events.iter().take_while(|event| event.at <= self.now);
-        events.filter_map(|event| match event.kind {
-            EventKind::Noted(StoreEvent::ServiceModeChanged(service, mode)) => {
-                Some((event.at, event.node, service, mode))
-            }
+        self.record.notes_until(self.now).filter_map(|(at, node, note)| match *note {
+            StoreEvent::ServiceModeChanged(service, mode) => Some((at, node, service, mode)),
             _ => None,
         })
     }
 
     /// Returns the number of calls up to `now` that had the given outcome.
     pub fn count_calls(&self, outcome: CallOutcome) -> u64 {
-        let events = self.record.events.iter().take_while(|event| event.at <= self.now);
-        events.filter(|event| event.kind == EventKind::Noted(StoreEvent::Called(outcome))).count()
-            as u64
+        let notes = self.record.notes_until(self.now);
+        notes.filter(|(.., note)| **note == StoreEvent::Called(outcome)).count() as u64
     }
 
     /// Returns the times up to `now` at which reachability changed, in order. A change is a
@@ -48,34 +40,23 @@ impl ClusterReport<'_> {
                 EventKind::ConnectivityChanged | EventKind::Crashed | EventKind::Restarted(_)
             )
         };
-        let events = self.record.events.iter().take_while(|event| event.at <= self.now);
+        let events = self.record.events_until(self.now).iter();
         events.filter(move |event| changes_reachability(&event.kind)).map(|event| event.at)
     }
 
     /// Returns true if messages from `from` to `to` are blocked at the time `at`.
     pub fn is_blocked(&self, from: NodeId, to: NodeId, at: Time) -> bool {
-        let blocked = connectivity_at(self.record, at).blocked.as_ref();
-        blocked.is_some_and(|links| links.is_blocked(from, to))
+        self.record.blocked_at(at).is_some_and(|links| links.is_blocked(from, to))
     }
 
     /// Returns the servers that `server` can reach at time `at`, including itself. The set is empty
     /// if `server` is down.
     pub fn reachable_servers(&self, server: NodeId, at: Time) -> NodeSet {
-        let mut up = NodeSet::first(self.servers());
-        for event in self.record.events.iter().take_while(|event| event.at <= at) {
-            match event.kind {
-                EventKind::Crashed => up.remove(event.node),
-                EventKind::Restarted(_) => _ = up.insert(event.node),
-                _ => {}
-            }
-        }
-        let sides = connectivity_at(self.record, at).components.iter();
-        let side = sides.copied().find(|side| side.contains(server)).unwrap_or_default();
-        if up.contains(server) {
-            let down = NodeSet::first(self.servers()).minus(up);
-            side.minus(down)
-        } else {
+        let down = self.record.down_at(at);
+        if down.contains(server) {
             NodeSet::default()
+        } else {
+            self.side_of(server, at).minus(down)
         }
     }
 
@@ -84,7 +65,7 @@ impl ClusterReport<'_> {
     pub fn longest_detection_time(&self, suspicions: &[(Time, NodeId)]) -> Option<Time> {
         let mut leader = None;
         let mut longest = None;
-        for event in self.record.events.iter().take_while(|event| event.at <= self.now) {
+        for event in self.record.events_until(self.now) {
             match event.kind {
                 EventKind::Noted(StoreEvent::BecameLeader(_)) => leader = Some(event.node),
                 EventKind::Crashed | EventKind::Paused if leader == Some(event.node) => {
@@ -96,6 +77,13 @@ impl ClusterReport<'_> {
             }
         }
         longest
+    }
+
+    /// Returns the servers that have crashed by the time `at`, including those that run again.
+    pub fn crashed_servers(&self, at: Time) -> NodeSet {
+        let crashes =
+            self.record.events_until(at).iter().filter(|it| it.kind == EventKind::Crashed);
+        crashes.map(|it| it.node).filter(|node| node.index() < self.servers()).collect()
     }
 
     /// Returns the number of servers.

@@ -32,7 +32,7 @@ impl Elections {
         // The flags of each term, indexed by its number.
         let mut terms = Vec::new();
         let (mut leader, mut leader_crashed_at) = (None, None);
-        for event in record.events.iter().take_while(|event| event.at <= now) {
+        for event in record.events_until(now) {
             match event.kind {
                 EventKind::Noted(StoreEvent::StartedElection(term)) => {
                     statistics.candidacies += 1;
@@ -51,8 +51,7 @@ impl Elections {
                     leader = None;
                     leader_crashed_at = Some(event.at);
                 }
-                EventKind::Noted(StoreEvent::SteppedDown)
-                | EventKind::Noted(StoreEvent::Deposed(..))
+                EventKind::Noted(StoreEvent::SteppedDown | StoreEvent::Deposed(..))
                     if leader == Some(event.node) =>
                 {
                     leader = None;
@@ -71,9 +70,7 @@ impl Elections {
 /// Returns the flags of `term`, extending the list if necessary.
 fn term_flags(terms: &mut Vec<u8>, term: u32) -> &mut u8 {
     let index = term as usize;
-    while terms.len() <= index {
-        terms.push(0);
-    }
+    terms.resize(terms.len().max(index + 1), 0);
     &mut terms[index]
 }
 

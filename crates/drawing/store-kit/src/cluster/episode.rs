@@ -110,7 +110,7 @@ impl Record {
 }
 
 impl<'a> ClusterReport<'a> {
-    /// Returns the target by which a cue names a process as its actor.
+    /// Returns the target by which a cue or a reason names a process.
     pub fn actor(&self, node: NodeId) -> Target {
         RunTarget::Process(&self.names.name(node)).into()
     }

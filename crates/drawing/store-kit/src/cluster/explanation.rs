@@ -3,10 +3,10 @@
 //! The store diagrams share their parameter groups, so settings are looked up by their link keys.
 //! An explanation has a cause and may have a *cure*: a button that changes some settings.
 
-use super::analysis::{ClientOperation, connectivity_at};
+use super::analysis::ClientOperation;
 use super::config::{Run, latency};
 use super::elections::Elections;
-use super::record::{Circumstance, EventKind, Failure, StoreEvent};
+use super::record::{Circumstance, Failure, StoreEvent};
 use super::report::ClusterReport;
 use super::store::ObservableStore;
 use figure::{Cure, Explanation, FactKind};
@@ -155,13 +155,11 @@ pub fn do_elections_fail(report: &ClusterReport<'_>) -> bool {
     let elections = Elections::of(report.record, report.now);
     let outages = report.record.outages(report.now);
     let is_calm = |at| {
-        !connectivity_at(report.record, at).is_partitioned
+        !report.record.connectivity_at(at).is_partitioned
             && outages.iter().all(|it| !(it.from..it.to).contains(&at))
     };
-    let events = report.record.events.iter().take_while(|event| event.at <= report.now);
-    let calm = events.filter(|it| {
-        matches!(it.kind, EventKind::Noted(StoreEvent::StartedElection(_))) && is_calm(it.at)
-    });
+    let notes = report.record.notes_until(report.now);
+    let calm = notes.filter(|it| matches!(it.2, StoreEvent::StartedElection(_)) && is_calm(it.0));
     elections.failed_terms > elections.won && calm.count() as u64 > 2 * elections.won
 }
 

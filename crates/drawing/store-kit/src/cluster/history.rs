@@ -2,7 +2,7 @@
 //! checker used.
 
 use super::analysis::ClientOperation;
-use super::record::Record;
+use super::report::ClusterReport;
 use super::store::NEVER_WRITTEN;
 use super::text;
 use figure::{Access, HistoryEvent, HistoryEventKind};
@@ -11,18 +11,18 @@ use protocols::store::client::{ClientNote, Op, Outcome};
 use std::collections::BTreeMap;
 
 /// Returns the invocations and returns in time order. Clients are numbered from 0, by subtracting
-/// `servers` from their process ids.
-pub fn history(record: &Record, operations: &[ClientOperation], servers: u32) -> Vec<HistoryEvent> {
+/// the number of servers from their process ids.
+pub fn history(report: &ClusterReport<'_>) -> Vec<HistoryEvent> {
     // In reverse order, the first operation with an id overwrites any later one in the map.
-    let by_id: BTreeMap<_, _> = operations.iter().rev().map(|op| (op.id, op)).collect();
+    let by_id: BTreeMap<_, _> = report.operations().iter().rev().map(|op| (op.id, op)).collect();
     let event = |(at, note): &(Time, ClientNote)| {
         let (ClientNote::Invoked(id, _) | ClientNote::Returned(id, _)) = note;
         let operation = by_id.get(id)?;
         let returned =
             matches!(note, ClientNote::Returned(..)).then_some(operation.outcome).flatten();
-        Some(history_event(*at, operation, returned, servers))
+        Some(history_event(*at, operation, returned, report.names.servers.into()))
     };
-    record.history.iter().filter_map(event).collect()
+    report.record.history.iter().filter_map(event).collect()
 }
 
 /// Returns the event for an operation's return, or for its invocation if `outcome` is `None`.

@@ -1,6 +1,6 @@
 //! The verdicts on a store's invariants. A verdict waits until the run has exercised its invariant.
 
-use super::record::{EventKind, StoreEvent};
+use super::record::StoreEvent;
 use super::report::{ClusterReport, NO_WRITE};
 use super::store::InvariantInfo;
 use diagram_kit::parts::text::{attributes, name};
@@ -81,15 +81,12 @@ impl ClusterReport<'_> {
     /// Returns true if the run has exercised the invariant `id` by `now`. The accompanying sentence
     /// names the event that is missing otherwise.
     fn is_exercised(&self, id: &str) -> (bool, &'static str) {
+        let mut notes = self.record.notes_until(self.now);
         if self.is_raft() {
-            let elected = self
-                .events()
-                .any(|(_, kind)| matches!(kind, EventKind::Noted(StoreEvent::BecameLeader(_))));
+            let elected = notes.any(|(.., note)| matches!(note, StoreEvent::BecameLeader(_)));
             (elected, tr!("No leader has been elected yet."))
         } else if id == "agreement" {
-            let decided = self
-                .events()
-                .any(|(_, kind)| matches!(kind, EventKind::Noted(StoreEvent::Decided(_))));
+            let decided = notes.any(|(.., note)| matches!(note, StoreEvent::Decided(_)));
             (decided, tr!("No replica has decided yet."))
         } else if id == NOTHING_FORGED.id {
             match self.untested_forgery() {
@@ -132,8 +129,8 @@ impl ClusterReport<'_> {
     fn rival_leaders(&self) -> Option<String> {
         // The current leaders with their terms, in order of their latest election.
         let mut leaders: Vec<(NodeId, u32)> = Vec::new();
-        for (node, kind) in self.events() {
-            if let EventKind::Noted(StoreEvent::BecameLeader(term)) = kind
+        for (_, node, note) in self.record.notes_until(self.now) {
+            if let StoreEvent::BecameLeader(term) = note
                 && self.leaders.contains(node)
             {
                 leaders.retain(|(leader, _)| *leader != node);
@@ -143,11 +140,5 @@ impl ClusterReport<'_> {
         let [(old, old_term), .., (new, new_term)] = leaders[..] else { return None };
         let (old, new) = (name(self.names, old), name(self.names, new));
         Some(tr!("{old} still leads term {old_term}, and {new} leads term {new_term}."))
-    }
-
-    /// Returns the events up to `now`, each with the process at which it happened.
-    fn events(&self) -> impl Iterator<Item = (NodeId, &EventKind)> {
-        let events = self.record.events.iter().take_while(|event| event.at <= self.now);
-        events.map(|event| (event.node, &event.kind))
     }
 }

@@ -8,15 +8,14 @@ mod views;
 use super::analysis::HistoryAnalysis;
 use super::config::{Run, names};
 use super::draw::Layout;
-use super::menu;
 use super::report::ClusterReport;
 use super::snapshot::Snapshot;
 use super::store::ObservableStore;
 use figure::run::Run as _;
-use figure::{Action, MenuItem, TextAlternative};
+use figure::{Action, TextAlternative};
 use i18n::tr;
 use machine::{NodeSet, Time};
-use scene::{Point, Target};
+use scene::Point;
 
 pub use views::VIEWS;
 
@@ -84,16 +83,6 @@ impl ClusterMonitor {
         self.selected = NodeSet::default();
     }
 
-    /// Returns the actions for a target.
-    pub fn menu<S: ObservableStore>(&self, run: &Run<S>, target: &Target) -> Vec<MenuItem> {
-        menu::items_for(run, self.selected, target)
-    }
-
-    /// Returns the partition among the actions for the whole network, if there is one.
-    pub fn partition_button<S: ObservableStore>(&self, run: &Run<S>) -> Option<MenuItem> {
-        menu::partition_button(run, self.selected)
-    }
-
     /// Returns the replicas inside the loop that the pointer has drawn along `trail`.
     pub fn servers_inside(&self, trail: &[Point]) -> NodeSet {
         self.layout.inside(self.snapshot.servers, trail)
@@ -159,15 +148,4 @@ impl ClusterMonitor {
             names(run),
         )
     }
-
-    /// Returns the client history for export.
-    pub fn history<S: ObservableStore>(&self, run: &Run<S>) -> Vec<figure::HistoryEvent> {
-        let servers = u32::from(run.setup().machine.workload.servers);
-        super::history::history(&run.record().record, self.analysis.operations(), servers)
-    }
-}
-
-/// Replays a run and passes every event to `emit`.
-pub fn trace<S: ObservableStore>(run: &Run<S>, emit: &mut dyn FnMut(&figure::TraceEvent)) {
-    run.replay(&mut diagram_kit::trace::Tracer(super::trace::ClusterWording(names(run)), emit));
 }

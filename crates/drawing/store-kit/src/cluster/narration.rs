@@ -7,7 +7,7 @@ mod elections;
 mod faults;
 mod repairs;
 
-use super::analysis::{ClientOperation, connectivity_at};
+use super::analysis::ClientOperation;
 use super::config::Run;
 use super::episode::Episode;
 use super::record::{EventKind, LoggedMessage, RecordedEvent, StoreEvent};
@@ -198,7 +198,7 @@ impl<'a> Narrator<'a> {
                 }
                 cues.extend(self.retries(operation).into_iter().filter(|_| is_detailed));
             } else if completes_violation || operation.stale.is_some() || has_failed(operation) {
-                let last_network_change = connectivity_at(self.report.record, operation.invoked).at;
+                let last_network_change = self.report.record.connectivity_at(operation.invoked).at;
                 let kind = (last_network_change, has_failed(operation));
                 if completes_violation || !reported.contains(&kind) {
                     reported.push(kind);
@@ -238,7 +238,7 @@ impl<'a> Narrator<'a> {
                 let is_confined = side.len() < self.report.servers()
                     && side.contains(receiver)
                     && !reachable.is_empty()
-                    && connectivity_at(self.report.record, at).one_way.is_none();
+                    && self.report.record.connectivity_at(at).one_way.is_none();
                 let text = match self.majority_commit(operation) {
                     _ if is_confined => {
                         let side = self.report.group(reachable);

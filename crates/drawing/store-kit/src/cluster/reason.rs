@@ -9,7 +9,7 @@ mod holds;
 mod read;
 mod silence;
 
-use super::analysis::{ClientOperation, connectivity_at};
+use super::analysis::ClientOperation;
 use super::record::{EventKind, StoreEvent};
 use super::report::ClusterReport;
 use super::{NEVER_WRITTEN, text};
@@ -57,14 +57,9 @@ impl ClusterReport<'_> {
         fact.with("operation", request.id.number).with("node", self.names.name(node))
     }
 
-    /// Returns the target of a process.
-    pub fn target(&self, node: NodeId) -> Target {
-        RunTarget::Process(&self.names.name(node)).into()
-    }
-
     /// Returns the servers on the same side of any partition as `server`, at the time `at`.
     pub fn side_of(&self, server: NodeId, at: Time) -> NodeSet {
-        let mut sides = connectivity_at(self.record, at).components.iter().copied();
+        let mut sides = self.record.connectivity_at(at).components.iter().copied();
         sides.find(|side| side.contains(server)).unwrap_or_default()
     }
 
@@ -84,8 +79,7 @@ impl ClusterReport<'_> {
             match event.kind {
                 EventKind::Noted(StoreEvent::BecameLeader(_)) => leader = Some(event.node),
                 EventKind::Crashed
-                | EventKind::Noted(StoreEvent::SteppedDown)
-                | EventKind::Noted(StoreEvent::Deposed(..)) => {
+                | EventKind::Noted(StoreEvent::SteppedDown | StoreEvent::Deposed(..)) => {
                     leader = leader.filter(|leader| *leader != event.node);
                 }
                 _ => {}
@@ -186,8 +180,8 @@ impl ClusterReport<'_> {
         let empty = text::empty();
         let result = match source.filter(|node| *node != home && node.index() < self.servers()) {
             Some(source) => {
-                targets.retain(|target| *target != self.target(home));
-                targets.push(self.target(source));
+                targets.retain(|target| *target != self.actor(home));
+                targets.push(self.actor(source));
                 let name = self.name(home);
                 match text::found_empty(read) {
                     true => tr!("{name} forwarded the read, which still found {key} {empty}."),
@@ -230,8 +224,8 @@ impl ClusterReport<'_> {
         let client = self.operations()[index].id.client;
         vec![
             RunTarget::Operation(index).into(),
-            self.target(client),
-            self.target(self.receiver(&self.operations()[index])),
+            self.actor(client),
+            self.actor(self.receiver(&self.operations()[index])),
         ]
     }
 }

@@ -99,8 +99,9 @@ impl Record {
     }
 
     /// Returns the connectivity that holds at the time `at`.
-    pub fn connectivity_at(&self, at: Time) -> Option<&Connectivity> {
-        self.connectivity_changes.iter().rfind(|change| change.at <= at)
+    pub fn connectivity_at(&self, at: Time) -> &Connectivity {
+        let changes = &self.connectivity_changes;
+        &changes[changes.partition_point(|change| change.at <= at).saturating_sub(1)]
     }
 }
 
@@ -124,8 +125,15 @@ pub struct Connectivity {
     pub components: Vec<NodeSet>,
     /// The links between servers that are blocked in only one direction, if there are any.
     pub one_way: Option<OneWay>,
-    /// The blocked links, or `None` before the first change.
-    pub blocked: Option<sim::BlockedLinks>,
+}
+
+impl Connectivity {
+    fn new(at: Time, blocked: &sim::BlockedLinks, servers: NodeSet) -> Self {
+        let mut components = blocked.components(servers);
+        machine::sort_by_key(&mut components, |component| std::cmp::Reverse(component.len()));
+        let one_way = one_way_links(blocked, servers);
+        Self { at, is_partitioned: blocked.any(), components, one_way }
+    }
 }
 
 /// The links between servers that are blocked in only one direction.

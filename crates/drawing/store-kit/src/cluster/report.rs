@@ -101,12 +101,8 @@ impl<'a> ClusterReport<'a> {
 
     /// Returns true if a process had crashed or been paused by `now`.
     pub fn has_crash_or_pause(&self) -> bool {
-        let is_crash_or_pause =
-            |kind: &EventKind| matches!(kind, EventKind::Paused | EventKind::Crashed);
-        self.record
-            .events
-            .iter()
-            .any(|event| event.at <= self.now && is_crash_or_pause(&event.kind))
+        let mut events = self.record.events_until(self.now).iter();
+        events.any(|event| matches!(event.kind, EventKind::Paused | EventKind::Crashed))
     }
 
     /// Returns the ledger of the lease and vote events up to `now`.
@@ -202,7 +198,7 @@ impl<'a> ClusterReport<'a> {
         let (mut leader, mut crashed_at) = (None, None);
         let written = |by: Time| self.has_acknowledged_write(by);
         let mut was_replaced = false;
-        for event in self.record.events.iter().filter(|event| event.at <= self.now) {
+        for event in self.record.events_until(self.now) {
             match event.kind {
                 EventKind::Noted(StoreEvent::BecameLeader(_))
                     if crashed_at.is_some_and(|at| at < event.at) =>

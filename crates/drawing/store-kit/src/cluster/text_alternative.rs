@@ -1,6 +1,6 @@
 //! The text alternative of the cluster view.
 
-use super::analysis::{HistoryAnalysis, connectivity_at};
+use super::analysis::HistoryAnalysis;
 use super::record::Record;
 use super::snapshot::{ProcessStatus, ProcessView, Snapshot};
 use super::store::{Role, SHOWN_KEY};
@@ -20,7 +20,7 @@ pub fn text_alternative(
     record: &Record,
     names: NodeNames,
 ) -> TextAlternative {
-    let components = &connectivity_at(record, snapshot.at).components;
+    let components = &record.connectivity_at(snapshot.at).components;
     let row = |(index, node): (usize, &ProcessView)| {
         let id = NodeId(index as u8);
         let reachable =
@@ -87,7 +87,7 @@ pub fn situation(
     record: &Record,
     id: NodeId,
 ) -> String {
-    let components = &connectivity_at(record, snapshot.at).components;
+    let components = &record.connectivity_at(snapshot.at).components;
     let home = snapshot.nodes[id.index()].home;
     let side = components.iter().find(|side| components.len() > 1 && side.contains(home));
     let side = side.map(|side| tr!("side of the partition: {replicas}", replicas = listed(*side)));

@@ -1,6 +1,7 @@
 //! Auxiliary runs of a cluster that record only the client history, to measure latency and check
 //! consistency.
 
+use super::analysis::register_op;
 use super::record::Record;
 use super::stale_reads::{aborted_writes, stale_reads};
 use super::store::{Cluster, ObservableStore};
@@ -79,13 +80,8 @@ impl HistoryRecorder {
     pub fn record_note(&mut self, at: Time, note: ClientNote) {
         match note {
             ClientNote::Invoked(id, op) => {
-                let (key, register_op) = match op {
-                    // The value of a read is a placeholder until the read returns.
-                    Op::Read(key) => (key, RegisterOp::Read(0)),
-                    Op::Write(key, value) => (key, RegisterOp::Write(value)),
-                };
                 let history_index =
-                    self.history.invoke(at, id.client.0.into(), key.into(), register_op);
+                    self.history.invoke(at, id.client.0.into(), op.key().into(), register_op(op));
                 self.pending.push((id, op, history_index));
             }
             ClientNote::Returned(id, outcome) => {

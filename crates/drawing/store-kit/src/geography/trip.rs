@@ -5,8 +5,8 @@
 
 use super::{ROUTE, Sites};
 use crate::cluster::{
-    Circumstance, ClientOperation, ClusterMonitor, RecentMessage, EventKind, MessageKind,
-    ObservableStore, Role, Run, StoreEvent,
+    Circumstance, ClientOperation, ClusterMonitor, MessageKind, ObservableStore, RecentMessage,
+    Role, Run, StoreEvent,
 };
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -103,19 +103,14 @@ impl<'a> Trip<'a> {
         }
         let invoked = request.map_or(Time::MAX, |it| it.invoked);
         let is_complete = path.first().is_some_and(|it| (it.ends.0, it.sent) == (client, invoked));
-        let past = report.record.events.iter().rev().filter(|it| it.at <= snapshot.at);
-        let mut recent = past.take_while(|it| it.at >= invoked);
-        let has_same_leader = !recent.any(|it| {
-            matches!(
-                it.kind,
-                EventKind::Noted(StoreEvent::BecameLeader(_))
-                    | EventKind::Noted(StoreEvent::InSync(_))
-            )
-        });
+        let mut recent =
+            report.record.notes_until(snapshot.at).rev().take_while(|it| it.0 >= invoked);
+        let has_same_leader =
+            !recent.any(|it| matches!(it.2, StoreEvent::BecameLeader(_) | StoreEvent::InSync(_)));
         let network = report.record.connectivity_at(snapshot.at);
         let failure =
             request.and_then(|it| report.record.request(it, it.ended?).blamed().map(|it| it.1));
-        let is_cut_off = failure.zip(network).is_some_and(|(failure, network)| {
+        let is_cut_off = failure.is_some_and(|failure| {
             let lacks_leader = matches!(
                 failure.circumstance,
                 Circumstance::Lost(_, LossReason::Cut)

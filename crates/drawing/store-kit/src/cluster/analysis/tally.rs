@@ -1,6 +1,6 @@
 //! Counts of operations by outcome, which classify each side of a partition as CP, AP or neither.
 
-use super::{ClientOperation, HistoryAnalysis, connectivity_at};
+use super::{ClientOperation, HistoryAnalysis};
 use crate::cluster::record::Record;
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
@@ -136,7 +136,7 @@ impl HistoryAnalysis {
         voters: NodeSet,
         now: Time,
     ) -> Vec<PartitionSide> {
-        let connectivity = connectivity_at(record, now);
+        let connectivity = record.connectivity_at(now);
         if !connectivity.is_partitioned {
             return Vec::new();
         }

@@ -5,7 +5,7 @@ use super::{ViewInput, target};
 use crate::cluster::client_box::{ClientBox, latest_operation};
 use crate::cluster::text;
 use crate::cluster::text_alternative::situation;
-use diagram_kit::network::{Actor, Body, ClientBody};
+use diagram_kit::network::Actor;
 use diagram_kit::parts::pill::pill;
 use diagram_kit::parts::text::{attributes, name};
 use diagram_kit::target::ClusterTarget;
@@ -31,19 +31,9 @@ impl LargeCluster<'_> {
         }
         let caption = text::client(names, id);
         let state = client.label(&caption, self.node(id).receiver);
-        Actor {
-            id,
-            target: target(names, id),
-            name: name(names, id),
-            label: attributes(&[&state, &situation(snapshot, analysis, record, id)]),
-            symbol: "client",
-            body: Body::Client(ClientBody {
-                room,
-                captions: vec![caption, names.name(id)],
-                outcome: client.activity.to_vec(),
-                color: client.color,
-            }),
-        }
+        let label = attributes(&[&state, &situation(snapshot, analysis, record, id)]);
+        let actor = client.actor((id, room), [&caption, &names.name(id)], label);
+        Actor { name: name(names, id), ..actor }
     }
 
     /// Marks a client with the number of its acknowledged writes that no replica stores any more.

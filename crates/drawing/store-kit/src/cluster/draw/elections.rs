@@ -2,7 +2,6 @@
 //! for as long as its partition lasts, and those repetitions would hide the requests.
 
 use super::ViewInput;
-use crate::cluster::analysis::connectivity_at;
 use crate::cluster::record::{EventKind, StoreEvent};
 use crate::cluster::snapshot::{ProcessStatus, Snapshot};
 use crate::cluster::store::Role;
@@ -24,7 +23,7 @@ pub fn can_win(snapshot: &Snapshot, id: NodeId) -> bool {
 pub fn candidates(input: &ViewInput<'_>) -> NodeSet {
     let (snapshot, events) = (input.snapshot, &input.record.events);
     let is_first = |id: NodeId| {
-        let changed = connectivity_at(input.record, snapshot.at).at;
+        let changed = input.record.connectivity_at(snapshot.at).at;
         let mut since = events[events.partition_point(|event| event.at < changed)..].iter();
         let first = since
             .find(|event| matches!(event.kind, EventKind::Noted(StoreEvent::StartedElection(_))));

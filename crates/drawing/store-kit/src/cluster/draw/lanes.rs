@@ -135,9 +135,8 @@ fn window(input: &ViewInput<'_>, messages: &[(Message, bool)], width: f32) -> (T
     let span = Time::us((input.message_window.as_us() as f32 * share) as u64);
     let arrivals =
         messages.iter().filter(|(_, is_routine)| !is_routine).map(|(message, _)| message.until);
-    let (events, history) = (&input.record.events, &input.record.history);
-    let last_event =
-        events[..events.partition_point(|event| event.at <= now)].last().map(|event| event.at);
+    let history = &input.record.history;
+    let last_event = input.record.events_until(now).last().map(|event| event.at);
     let last_request =
         history[..history.partition_point(|(at, _)| *at <= now)].last().map(|(at, _)| *at);
     let last_activity = arrivals.chain(last_event).chain(last_request).max();
@@ -156,19 +155,17 @@ fn role_bands(input: &ViewInput<'_>, from: Time) -> Vec<Band> {
     // The band that each pause has interrupted. Its role continues when the process resumes.
     let mut before_pause = open.clone();
     let mut bands = Vec::new();
-    for event in input.record.events.iter().take_while(|event| event.at <= now) {
+    for event in input.record.events_until(now) {
         let index = event.node.index();
         let next_role = match event.kind {
-            EventKind::Noted(StoreEvent::StartedElection(_))
-            | EventKind::Noted(StoreEvent::BecameLeader(_))
+            EventKind::Noted(StoreEvent::StartedElection(_) | StoreEvent::BecameLeader(_))
             | EventKind::Crashed => Some(&event.kind),
             EventKind::Paused => {
                 before_pause[index] = open[index];
                 Some(&event.kind)
             }
             EventKind::Resumed => before_pause[index].take().map(|(_, role)| role),
-            EventKind::Noted(StoreEvent::SteppedDown)
-            | EventKind::Noted(StoreEvent::Deposed(..))
+            EventKind::Noted(StoreEvent::SteppedDown | StoreEvent::Deposed(..))
             | EventKind::Restarted(_) => None,
             // A candidate that starts a pre-vote has given its election up.
             EventKind::Noted(StoreEvent::Notable(it)) if it.kind == figure::CueKind::PreVote => {
@@ -196,15 +193,10 @@ fn role_bands(input: &ViewInput<'_>, from: Time) -> Vec<Band> {
 /// Returns true if `role` is a candidacy that another server's `event` makes hopeless. The record
 /// does not say when the candidate learns of that event.
 fn ends_election(event: &EventKind, role: &EventKind) -> bool {
-    match (event, role) {
-        (
-            EventKind::Noted(StoreEvent::BecameLeader(won)),
-            EventKind::Noted(StoreEvent::StartedElection(term)),
-        ) => won >= term,
-        (
-            EventKind::Noted(StoreEvent::StartedElection(later)),
-            EventKind::Noted(StoreEvent::StartedElection(term)),
-        ) => later > term,
+    let Some(StoreEvent::StartedElection(term)) = role.note() else { return false };
+    match event.note() {
+        Some(StoreEvent::BecameLeader(won)) => won >= term,
+        Some(StoreEvent::StartedElection(later)) => later > term,
         _ => false,
     }
 }

@@ -407,8 +407,7 @@ impl Table<'_> {
     /// Returns the last index of the snapshot that a replica has installed, unless the replica has
     /// truncated its log or lost its disk since.
     fn installed_snapshot(&self, id: NodeId) -> Option<u32> {
-        let events = &self.input.record.events;
-        let past = &events[..events.partition_point(|event| event.at <= self.input.snapshot.at)];
+        let past = self.input.record.events_until(self.input.snapshot.at);
         let own = past.iter().rev().filter(|event| event.node == id).map(|event| &event.kind);
         own.take_while(|kind| {
             !matches!(kind, EventKind::Noted(StoreEvent::Truncated(_)) | EventKind::Restarted(true))
@@ -418,8 +417,7 @@ impl Table<'_> {
 
     /// Describes the last time that a replica removed entries from its log.
     fn latest_truncation(&self, id: NodeId) -> Option<String> {
-        let events = &self.input.record.events;
-        let past = &events[..events.partition_point(|event| event.at <= self.input.snapshot.at)];
+        let past = self.input.record.events_until(self.input.snapshot.at);
         let event = past.iter().rfind(|event| {
             event.node == id && matches!(event.kind, EventKind::Noted(StoreEvent::Truncated(_)))
         })?;

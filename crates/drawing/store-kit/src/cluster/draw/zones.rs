@@ -11,7 +11,6 @@
 
 use super::ViewInput;
 use super::groups::groups;
-use crate::cluster::analysis::connectivity_at;
 use crate::cluster::record::{EventKind, StoreEvent};
 use machine::{NodeId, NodeSet};
 use scene::{Point, Rect};
@@ -141,7 +140,7 @@ impl ZoneLayout {
             && logs_diverge(input);
         let is_compact =
             area.h < if input.is_scripted { SCRIPT_COMPACT_HEIGHT } else { COMPACT_HEIGHT };
-        let connectivity = connectivity_at(input.record, snapshot.at);
+        let connectivity = input.record.connectivity_at(snapshot.at);
         let mut zones: Vec<(Rect, NodeSet)> = Vec::new();
         let mut rings = Vec::new();
         let mut x = area.x;

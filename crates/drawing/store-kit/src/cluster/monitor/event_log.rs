@@ -1,7 +1,6 @@
 //! The lines of a cluster's event log.
 
 use super::ClusterMonitor;
-use crate::cluster::analysis::connectivity_at;
 use crate::cluster::config::{Run, names};
 use crate::cluster::record::{EventKind, Record, RecordedEvent, StoreEvent};
 use crate::cluster::store::ObservableStore;
@@ -28,7 +27,7 @@ fn latest<T>(events: &[T], time_of: impl Fn(&T) -> Time, (from, to): (Time, Time
 fn describe_event(names: NodeNames, record: &Record, event: &RecordedEvent) -> String {
     match event.kind {
         EventKind::ConnectivityChanged => {
-            text::describe_connectivity(names, connectivity_at(record, event.at))
+            text::describe_connectivity(names, record.connectivity_at(event.at))
         }
         _ => text::describe_event(names, event.node, &event.kind),
     }

@@ -36,8 +36,9 @@ impl Narrator<'_> {
                     (in_election_series, had_leader) = (false, true);
                     cues.push(self.election_won(event, term));
                 }
-                EventKind::Noted(StoreEvent::Deposed(..))
-                | EventKind::Noted(StoreEvent::SteppedDown) => cues.push(self.step_down(event)),
+                EventKind::Noted(StoreEvent::Deposed(..) | StoreEvent::SteppedDown) => {
+                    cues.push(self.step_down(event));
+                }
                 // After a crash or a change of the network, the next election gets its own cue.
                 EventKind::ConnectivityChanged | EventKind::Crashed => in_election_series = false,
                 _ => {}

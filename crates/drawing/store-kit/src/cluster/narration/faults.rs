@@ -1,7 +1,6 @@
 //! The cues for partitions, heals, crashes, restarts and pauses.
 
 use super::Narrator;
-use crate::cluster::analysis::connectivity_at;
 use crate::cluster::record::{Connectivity, EventKind, OneWay, RecordedEvent};
 use crate::cluster::{LoggedMessage, Purpose, text};
 use figure::{Cue, CueKind, KeyMessage};
@@ -15,7 +14,7 @@ impl Narrator<'_> {
         let mut before = &record.connectivity_changes[0];
         for change in &record.connectivity_changes[1..] {
             // Of several changes at one time, only the result is narrated.
-            let after = connectivity_at(record, change.at);
+            let after = record.connectivity_at(change.at);
             if (before.is_partitioned, &before.components, before.one_way)
                 != (after.is_partitioned, &after.components, after.one_way)
             {
@@ -25,7 +24,7 @@ impl Narrator<'_> {
         }
         for &(healed, converged) in &record.heals {
             if let Some(at) = converged
-                && !connectivity_at(record, healed).is_partitioned
+                && !record.connectivity_at(healed).is_partitioned
                 && self.report.has_acknowledged_write(healed)
             {
                 let text = if self.report.has_key_owners {
@@ -111,10 +110,8 @@ impl Narrator<'_> {
 
     /// Returns the label of simultaneous faults of one kind, which share a mark on the playback bar.
     fn shared_label(&self, event: &RecordedEvent) -> Option<String> {
-        let events = &self.report.record.events;
-        let later = events[events.partition_point(|it| it.at < event.at)..].iter();
-        let count =
-            later.take_while(|it| it.at == event.at).filter(|it| it.kind == event.kind).count();
+        let events = self.report.record.events_at(event.at);
+        let count = events.iter().filter(|it| it.kind == event.kind).count();
         Some(match event.kind {
             _ if count < 2 => return None,
             EventKind::Crashed => tr!("{count} node crashes" | "{count} nodes crash" % count),

@@ -2,7 +2,7 @@
 //! servers reported for the writes.
 
 use super::{ids, recorded};
-use crate::cluster::analysis::{ClientOperation, connectivity_at};
+use crate::cluster::analysis::ClientOperation;
 use crate::cluster::record::{Connectivity, EventKind, Origin, RecordedEvent};
 use crate::cluster::report::ClusterReport;
 use crate::cluster::text;
@@ -150,7 +150,7 @@ impl ClusterReport<'_> {
             let side = network.components.iter().find(|side| side.contains(writer));
             network.one_way.is_none() && side.is_some_and(|it| it.intersection(replicas).is_empty())
         };
-        let first = connectivity_at(self.record, new_write.invoked);
+        let first = self.record.connectivity_at(new_write.invoked);
         let mut changes = self.record.connectivity_changes.iter();
         let was_separated = separates(first)
             && changes.all(|it| it.at <= first.at || it.at > origin.at || separates(it));

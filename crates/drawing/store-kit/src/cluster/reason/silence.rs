@@ -4,7 +4,7 @@
 //! the result, because the figure finds that out by running the link without each fault.
 
 use super::{ids, recorded};
-use crate::cluster::analysis::{ClientOperation, connectivity_at};
+use crate::cluster::analysis::ClientOperation;
 use crate::cluster::elections::Elections;
 use crate::cluster::record::{Circumstance, Failure, Silence};
 use crate::cluster::report::ClusterReport;
@@ -74,7 +74,7 @@ impl ClusterReport<'_> {
     pub(super) fn leader_loss(&self, failure: Failure) -> Option<Cause> {
         use diagram_kit::record::EventKind::{ConnectivityChanged, Crashed, Held, Paused};
         let Failure { at, node, .. } = failure;
-        let events = || self.record.events.iter().take_while(|event| event.at <= at);
+        let events = || self.record.events_until(at).iter();
         let is_lossy =
             self.network.loss > Ratio::ZERO && self.record.first_fault.is_some_and(|it| it < at);
         let is_calm = || {
@@ -144,17 +144,11 @@ impl ClusterReport<'_> {
 
     /// Returns the servers that are cut off from `node`, down or paused at the time `at`.
     fn unreachable_from(&self, node: NodeId, at: Time) -> Silence {
-        let (servers, outages) =
-            (NodeSet::first(self.servers()), self.record.outages(at + Time::us(1)));
-        let [down, paused] = [true, false].map(|is_crash| {
-            let present =
-                outages.iter().filter(|it| it.is_crash == is_crash && it.covers(it.node, at));
-            servers.intersection(present.map(|it| it.node).collect())
-        });
+        let servers = NodeSet::first(self.servers());
         Silence {
             blocked: servers.minus(self.side_of(node, at)),
-            down,
-            paused,
+            down: servers.intersection(self.record.down_at(at)),
+            paused: servers.intersection(self.record.paused_at(at)),
             ..Silence::default()
         }
     }
@@ -197,7 +191,7 @@ impl ClusterReport<'_> {
         // Under a one-way fault, a server can hear from servers that are not on its side.
         (2 * usize::from(votes) > self.servers()
             && 2 * missing.servers().len() >= self.servers()
-            && connectivity_at(self.record, at).one_way.is_none()
+            && self.record.connectivity_at(at).one_way.is_none()
             && !self.has_never_elected(at))
         .then_some(missing)
     }

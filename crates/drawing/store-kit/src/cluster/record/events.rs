@@ -3,7 +3,7 @@
 use figure::CueKind;
 use machine::{NodeId, NodeSet};
 use protocols::consensus::Bit;
-use protocols::store::client::{Key, OpId, Value};
+use protocols::store::client::{Key, OpId};
 use protocols::store::lock::Epoch;
 use protocols::store::modes::Mode;
 use protocols::store::modes::breaker::CallOutcome;
@@ -56,8 +56,6 @@ pub enum StoreEvent {
     SteppedDown,
     /// The leader stepped down, because this server has this higher term.
     Deposed(NodeId, u32),
-    /// The server answered a read with several siblings.
-    Siblings(OpId, [Value; 4]),
     /// The server chose a read's value from replies that include a forgery.
     ReadForgery(Forgery),
     /// The server changed its mode, based on the set of servers that it had recently heard from.
@@ -97,7 +95,7 @@ impl StoreEvent {
         match self {
             // One fault makes each server suspect several others, which would bury the requests.
             Self::Notable(notice) => notice.kind == CueKind::Suspicion,
-            _ => matches!(self, Self::Siblings(..) | Self::Called(_) | Self::Routine(_)),
+            _ => matches!(self, Self::Called(_) | Self::Routine(_)),
         }
     }
 

@@ -90,8 +90,6 @@ pub(super) struct Tracker {
     paths: Vec<Path>,
     /// The request that has just timed out at a holder which is running.
     timed_out: Option<Path>,
-    paused: NodeSet,
-    down: NodeSet,
     /// The latest executed write of each client, with its first log index.
     executed: Vec<(OpId, u32)>,
 }
@@ -137,7 +135,7 @@ impl Tracker {
             (Some(failure), holder) if holder.is_none() || !failure.is_chance() => {
                 path.fail(at, failure, record);
             }
-            (_, Some(node)) if self.paused.contains(node) => {
+            (_, Some(node)) if record.paused_at(at).contains(node) => {
                 path.fail(at, Failure::new(at, node, Circumstance::Paused), record);
             }
             _ => self.timed_out = Some(path),
@@ -152,7 +150,7 @@ impl Tracker {
         obstacle: &dyn Fn(NodeId, OpId) -> Option<Obstacle>,
         record: &mut Record,
     ) {
-        let paused = self.paused;
+        let paused = record.paused_at(at);
         let waiting = |path: &Path| {
             let node = path.holder?;
             Some(path.blocked_by(obstacle(node, path.id)?, (at, node), paused))
@@ -173,11 +171,10 @@ impl Tracker {
     }
 
     pub fn on_reason(&mut self, at: Time, node: NodeId, reason: Reason, record: &mut Record) {
-        let paused = self.paused;
         match reason {
             Reason::Failed(id, obstacle) => {
                 let Some(path) = self.path(id) else { return };
-                path.obstacle = Some(path.blocked_by(obstacle, (at, node), paused));
+                path.obstacle = Some(path.blocked_by(obstacle, (at, node), record.paused_at(at)));
                 path.latest = path.obstacle;
             }
             Reason::Read(id, value, source) => {
@@ -212,13 +209,6 @@ impl Tracker {
         (path.attempt, path.waiting) = (path.attempt + 1, None);
         let attempt = Attempt { request: id, number: path.attempt, server, sent: at };
         record.shared.requests.add_attempt(attempt);
-    }
-
-    /// Returns the reason to blame for a lost message. Chance is not to blame if the receiver is
-    /// down anyway.
-    pub fn blame(&self, receiver: NodeId, reason: LossReason) -> LossReason {
-        let is_down = reason != LossReason::Cut && self.down.contains(receiver);
-        if is_down { LossReason::Down } else { reason }
     }
 
     /// Notes that a message on the path of a request was sent or lost.
@@ -263,6 +253,7 @@ impl Tracker {
         reason: LossReason,
         record: &mut Record,
     ) {
+        let (down, paused) = (record.down_at(at), record.paused_at(at));
         for path in self.paths.iter_mut().filter(|path| served.is_none_or(|id| id == path.id)) {
             for [holder, peer] in [ends, [ends[1], ends[0]]] {
                 // A peer is not to blame for a message that found the holder down.
@@ -272,34 +263,20 @@ impl Tracker {
                         holder,
                         peer,
                         reason,
-                        peer == ends[1] && self.down.contains(peer),
+                        peer == ends[1] && down.contains(peer),
                     ));
                 }
             }
             // No step follows a loss, although it may explain a wait.
             if let Some((node, Circumstance::Obstacle(obstacle, _))) = path.waiting {
-                path.wait(at, Some(path.blocked_by(obstacle, (at, node), self.paused)), record);
+                path.wait(at, Some(path.blocked_by(obstacle, (at, node), paused)), record);
             }
         }
     }
 
     pub fn on_crash(&mut self, at: Time, node: NodeId) {
-        self.paused.remove(node);
-        self.down.insert(node);
         for path in self.paths.iter_mut().filter(|path| path.holder == Some(node)) {
             path.latest = path.latest.or(Some(Failure::new(at, node, Circumstance::Crashed)));
-        }
-    }
-
-    pub fn on_restart(&mut self, node: NodeId) {
-        self.down.remove(node);
-    }
-
-    pub fn set_paused(&mut self, node: NodeId, is_paused: bool) {
-        if is_paused {
-            self.paused.insert(node);
-        } else {
-            self.paused.remove(node);
         }
     }
 }

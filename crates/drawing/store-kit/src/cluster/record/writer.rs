@@ -9,7 +9,7 @@
 //!   a key are merged, and only the newest is monitored.
 
 use super::tracker::Tracker;
-use super::{Circumstance, Connectivity, Failure, Hop, Record, StoreEvent, one_way_links};
+use super::{Circumstance, Connectivity, Failure, Hop, Record, StoreEvent};
 use crate::cluster::sketch::stores::payload;
 use crate::cluster::store::{self, Cluster, MessageKind, ObservableStore, World, Write};
 use crate::cluster::text;
@@ -17,7 +17,7 @@ use consistency::analysis::evidence::Event;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, WireMessage};
 use protocols::store::reason::Reason;
-use sim::{Observer, ProcessState, Recorder, SimEvent};
+use sim::{BlockedLinks, LossReason, Observer, ProcessState, Recorder, SimEvent};
 
 /// The interval between the checks for convergence and for lost writes.
 pub const CHECK_INTERVAL: Time = Time::ms(5);
@@ -97,13 +97,7 @@ impl<S: ObservableStore> RecordWriter<S> {
             requests: Tracker::default(),
             appends: 0,
         };
-        let first = Connectivity {
-            at: Time::ZERO,
-            is_partitioned: false,
-            components: vec![servers],
-            one_way: None,
-            blocked: None,
-        };
+        let first = Connectivity::new(Time::ZERO, &BlockedLinks::none(servers.len()), servers);
         let record = Record { connectivity_changes: vec![first], ..Record::default() };
         Self {
             record,
@@ -185,13 +179,14 @@ impl<S: ObservableStore> RecordWriter<S> {
                 flight
             }
             SimEvent::Crashed(node) => return requests.on_crash(at, node),
-            SimEvent::Restarted(node, _) => return requests.on_restart(node),
-            SimEvent::Paused(node) => return requests.set_paused(node, true),
-            SimEvent::Resumed(node) => return requests.set_paused(node, false),
             _ => return,
         };
         let loss = if let SimEvent::Lost(_, reason) = *event { Some(reason) } else { None };
-        let loss = loss.map(|reason| requests.blame(flight.to, reason));
+        // Chance is not to blame if the receiver is down anyway.
+        let loss = loss.map(|reason| {
+            let is_down = reason != LossReason::Cut && self.record.down_at(at).contains(flight.to);
+            if is_down { LossReason::Down } else { reason }
+        });
         if let (SimEvent::Sent(_), WireMessage::Request(id, ..)) = (event, &flight.msg) {
             requests.on_attempt(at, *id, flight.to, &mut self.record);
         }
@@ -224,14 +219,8 @@ impl<S: ObservableStore> RecordWriter<S> {
         requests.on_hop(id, Failure::new(at, flight.from, circumstance));
     }
 
-    fn record_connectivity(&mut self, at: Time, blocked: &sim::BlockedLinks) {
-        let mut components = blocked.components(self.servers);
-        machine::sort_by_key(&mut components, |component| std::cmp::Reverse(component.len()));
-        let was_partitioned = self
-            .record
-            .connectivity_changes
-            .last()
-            .is_some_and(|connectivity| connectivity.is_partitioned);
+    fn record_connectivity(&mut self, at: Time, blocked: &BlockedLinks) {
+        let was_partitioned = self.record.connectivity_at(at).is_partitioned;
         let is_partitioned = blocked.any();
         self.state.healed = (was_partitioned && !is_partitioned).then_some(at);
         if self.state.healed.is_some() {
@@ -240,14 +229,7 @@ impl<S: ObservableStore> RecordWriter<S> {
         if is_partitioned {
             self.state.goal = None;
         }
-        let one_way = one_way_links(blocked, self.servers);
-        self.record.connectivity_changes.push(Connectivity {
-            at,
-            is_partitioned,
-            components,
-            one_way,
-            blocked: Some(blocked.clone()),
-        });
+        self.record.connectivity_changes.push(Connectivity::new(at, blocked, self.servers));
     }
 
     /// Checks that the replicas have converged since the last heal, and looks for lost writes.
@@ -382,10 +364,8 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
             SimEvent::Noted(_, Note::Client(note)) => self.record_client_note(at, *note),
             SimEvent::Noted(node, Note::Server(note)) => {
                 self.record.evidence.extend(S::evidence(*node, note).map(|event| (at, event)));
+                self.record.siblings.extend(S::siblings(note));
                 match S::event_kind(note) {
-                    Some(StoreEvent::Siblings(op, values)) => {
-                        self.record.siblings.push((op, values));
-                    }
                     Some(StoreEvent::ReadForgery(forgery)) => {
                         self.record.forgeries.push((at, forgery));
                     }

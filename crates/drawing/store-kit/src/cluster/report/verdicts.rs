@@ -4,7 +4,7 @@
 //! `waiting_unless(tested, text)` sets that state, and `text` then names the missing event.
 
 use super::{CONVERGED, ClusterReport, NO_WRITE};
-use crate::cluster::analysis::{ClientOperation, connectivity_at};
+use crate::cluster::analysis::ClientOperation;
 use crate::cluster::record::{EventKind, RecordedEvent, StoreEvent};
 use crate::cluster::text;
 use diagram_kit::parts::text::name;
@@ -225,9 +225,7 @@ impl ClusterReport<'_> {
     /// Returns the event at the time `at` that can remove a value without another write, if there
     /// is one.
     pub fn deletion_at(&self, at: Time) -> Option<&RecordedEvent> {
-        let events = &self.record.events;
-        let later = events[events.partition_point(|event| event.at < at)..].iter();
-        later.take_while(|event| event.at == at).find(|event| {
+        self.record.events_at(at).iter().find(|event| {
             matches!(
                 event.kind,
                 EventKind::Crashed
@@ -242,7 +240,7 @@ impl ClusterReport<'_> {
         let verdict = |label: &str, status, explanation: String, since| {
             Verdict::new(id, label, status, explanation).since(since)
         };
-        if connectivity_at(self.record, self.now).is_partitioned {
+        if self.record.connectivity_at(self.now).is_partitioned {
             return verdict(
                 tr!("convergence: still partitioned"),
                 VerdictStatus::Unknown,

@@ -2,7 +2,6 @@
 
 use super::detail::Detail;
 use super::values::Values;
-use crate::cluster::analysis::connectivity_at;
 use crate::cluster::record::Circumstance;
 use crate::cluster::store::{NEVER_WRITTEN, SHOWN_KEY};
 use crate::cluster::{ClientOperation, ClusterReport, text};
@@ -64,7 +63,7 @@ impl Wording<'_> {
     fn with_pause(&self, index: usize, request: String) -> String {
         let operations = self.report.operations();
         let begun = operations[index].invoked;
-        let network = connectivity_at(self.report.record, begun);
+        let network = self.report.record.connectivity_at(begun);
         let previous =
             operations[..index].last().map_or(Time::ZERO, |it| it.ended.unwrap_or(begun));
         let pause = begun.saturating_sub(previous.max(network.at));

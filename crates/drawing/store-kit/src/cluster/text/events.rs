@@ -39,8 +39,8 @@ fn describe_store_event(names: NodeNames, name: &str, event: &StoreEvent) -> Str
                 other = server(by.0)
             )
         }
-        // The writer keeps these in lists of their own.
-        StoreEvent::Siblings(..) | StoreEvent::ReadForgery(_) => String::new(),
+        // The writer keeps these in a list of their own.
+        StoreEvent::ReadForgery(_) => String::new(),
         StoreEvent::ModeChanged(mode, heard) => {
             let heard = list(names, heard);
             match mode {

@@ -435,8 +435,9 @@ impl ObservableStore for Dynamo {
                     tr!("{name} has lost its disk and reused version numbers of {key}")
                 })
             }
-            Note::SiblingsRead { op, values } => return Some(StoreEvent::Siblings(op, values)),
-            Note::Unsuspected { .. } | Note::Refused { .. } => return None,
+            Note::SiblingsRead { .. } | Note::Unsuspected { .. } | Note::Refused { .. } => {
+                return None;
+            }
         }))
     }
 
