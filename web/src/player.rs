@@ -25,7 +25,7 @@ use i18n::tr;
 use machine::Time;
 use params::{Link, Warning};
 use scene::tokens::Theme;
-use scene::{Hit, Point, Scene, SeriesId, Target};
+use scene::{Glide, Hit, Playback, Point, Scene, SeriesId, Target};
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::prelude::*;
 use web_sys::CanvasRenderingContext2d;
@@ -78,6 +78,7 @@ pub struct Player {
     /// The warnings from parsing the link.
     warnings: Vec<Warning>,
     scene: Scene,
+    glide: Glide,
     /// The size, view and zoom of the next picture.
     frame: Frame,
     device_pixel_ratio: f64,
@@ -111,6 +112,7 @@ impl Player {
             figure,
             warnings,
             scene: Scene::default(),
+            glide: Glide::default(),
             frame: Frame { width: 0.0, height: 0.0, view: figure::MAIN_VIEW, zoom: 1.0 },
             device_pixel_ratio: 1.0,
             last_sent: LastSent::default(),
@@ -330,13 +332,17 @@ impl Player {
 
     /// Sets the distance by which the picture trails the playhead and the last change of settings.
     pub fn glide(&mut self, steps: f32, change: f32) {
-        self.scene.glide = scene::Glide { steps, change };
+        self.glide = Glide { steps, change };
+    }
+
+    fn draw(&mut self, is_playing: bool) {
+        let play = Playback { is_playing, glide: self.glide, ..Playback::PAUSED };
+        self.figure.draw_with(self.frame, play, &mut self.scene);
     }
 
     /// Draws the run at the playhead.
     pub fn paint(&mut self, context: &CanvasRenderingContext2d, dark: bool) {
-        self.scene.is_playing = false;
-        self.figure.draw(self.frame, &mut self.scene);
+        self.draw(false);
         crate::paint(context, &self.scene, theme(dark), self.device_pixel_ratio);
         self.on_canvas = None;
     }
@@ -344,8 +350,7 @@ impl Player {
     /// Draws a frame of a playback, and paints only the areas that have changed since the last
     /// call. After a call of `frame` or `paint`, it paints the whole picture.
     pub fn paint_changes(&mut self, context: &CanvasRenderingContext2d, dark: bool) {
-        self.scene.is_playing = true;
-        self.figure.draw(self.frame, &mut self.scene);
+        self.draw(true);
         let (scene, theme, ratio) = (&self.scene, theme(dark), self.device_pixel_ratio);
         let earlier = self.on_canvas.take().filter(|(_, earlier_theme)| *earlier_theme == theme);
         match earlier.and_then(|(earlier, _)| scene.changes_since(&earlier)) {
@@ -394,7 +399,7 @@ impl Player {
 
     /// Returns every item that can be highlighted in the picture at the playhead, with repetitions.
     pub fn targets(&mut self) -> Vec<String> {
-        self.figure.draw(self.frame, &mut self.scene);
+        self.draw(false);
         let mut targets = Vec::new();
         for hit in &self.scene.hits {
             targets.push(hit.target.as_str().to_owned());

@@ -6,6 +6,7 @@ use figure::{Frame, MAIN_VIEW, View};
 use machine::Time;
 use params::Link;
 use scene::{Point, Scene, append_scene};
+use scene_checks::Validate;
 use std::fs;
 use std::path::Path;
 

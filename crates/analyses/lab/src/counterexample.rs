@@ -211,6 +211,7 @@ mod tests {
 
     use machine::Progress;
     use scene::Item;
+    use scene_checks::Validate;
 
     /// Returns the texts in the picture of a model's first violation.
     fn texts(spec: &str) -> Vec<String> {

@@ -6,6 +6,7 @@ use figure::Figure;
 use figure::image::{self, PrintOptions};
 use machine::Time;
 use scene::{Item, Scene};
+use scene_checks::{Legibility, Validate};
 
 /// Opens the first example of each diagram at its opening moment.
 fn first_examples() -> impl Iterator<Item = Figure> {

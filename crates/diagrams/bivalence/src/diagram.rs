@@ -33,7 +33,7 @@ use figure::{
 use i18n::tr;
 use machine::Time;
 use params::Warning;
-use scene::{Color, Point, Scene, Style, Target};
+use scene::{Color, Glide, Playback, Point, Scene, Style, Target};
 
 /// The approximate cost, in simulator events, of one random run for the probability curves.
 const EVENTS_PER_MEASURED_RUN: u32 = 500;
@@ -97,7 +97,7 @@ fn fit_paintings(settings: &mut Settings) -> Option<Warning> {
 
 impl Bivalence {
     /// Returns the moment to draw. After a click or a single step, it glides to the playhead.
-    fn motion(&mut self, now: Time, end: Time, scene: &Scene) -> Motion {
+    fn motion(&mut self, now: Time, end: Time, glide: Glide) -> Motion {
         let step = step_of(now);
         let is_between_steps = now > Time::s(step.into());
         if is_between_steps {
@@ -106,10 +106,10 @@ impl Bivalence {
             self.reached_step = None;
         }
         // A glide slows down quadratically, but a message should travel at a constant speed.
-        let lag = Time::ms((scene.glide.steps.abs().sqrt().min(1.0) * 1000.0) as u64);
+        let lag = Time::ms((glide.steps.abs().sqrt().min(1.0) * 1000.0) as u64);
         Motion::at(end.min(match self.reached_step {
             Some(_) => now,
-            None if scene.glide.steps < 0.0 => now + lag,
+            None if glide.steps < 0.0 => now + lag,
             None => now.saturating_sub(lag),
         }))
     }
@@ -261,10 +261,10 @@ impl Diagram for Bivalence {
         text::choice(input.choice)
     }
 
-    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, play: Playback<'_>, into: &mut Scene) {
         if let Some(puzzle) = puzzle(at) {
             into.rect(into.bounds(), 0.0, Style::fill(Color::Surface));
-            return puzzle.draw(into.bounds(), into);
+            return puzzle.draw(into.bounds(), play.glide, into);
         }
         let Some(played) = at.run.played() else {
             super::draw::placeholder(frame, at.run.state_graph.search().graph().states(), into);
@@ -277,7 +277,7 @@ impl Diagram for Bivalence {
             ExplanationTab::Delay
         };
         let picture = Picture {
-            motion: self.motion(at.now, Time::s(played.run.len().into()), into),
+            motion: self.motion(at.now, Time::s(played.run.len().into()), play.glide),
             snapshot: &self.snapshot,
             curves: played.curves.as_ref(),
             params: &at.params.values,
@@ -288,6 +288,7 @@ impl Diagram for Bivalence {
             is_tab_fixed: at.params.texts.proof.is_some(),
             siblings: self.view.siblings,
             is_users_turn: at.run.is_users_turn(),
+            play,
         };
         self.tree = picture.draw(frame, into);
     }

@@ -32,7 +32,7 @@ pub use tree::{PENDING, taken_style};
 
 use figure::{Frame, RunTarget};
 use model_checker::valency::Valency;
-use scene::{Color, Point, Rect, Scene, Style, TEXT, TextStyle, metrics};
+use scene::{Color, Playback, Point, Rect, Scene, Style, TEXT, TextStyle, metrics};
 
 /// The number of recent configurations that the tree shows at first.
 pub const LEVELS: u32 = 5;
@@ -64,6 +64,8 @@ pub struct Picture<'a> {
     pub siblings: bool,
     /// True if the user chooses the next delivery.
     pub is_users_turn: bool,
+    /// The state of the playback.
+    pub play: Playback<'a>,
 }
 
 /// A tab of the explanation view.
@@ -169,8 +171,8 @@ impl Picture<'_> {
     }
 
     /// Returns the valency that a waiting message would force, while the caption is about it.
-    fn supposed_valency(&self, scene: &Scene) -> Option<Valency> {
-        let is_actor = |id| scene.beat.actors.contains(&RunTarget::Message(id).into());
+    fn supposed_valency(&self) -> Option<Valency> {
+        let is_actor = |id| self.play.beat.actors.contains(&RunTarget::Message(id).into());
         let message = self.snapshot.messages.iter().find(|it| is_actor(it.id))?;
         let is_choosing = self.motion.choice > 0.0 && self.motion.choice < 1.0;
         self.forced_by((message.to, message.from)).filter(|_| is_choosing)

@@ -14,7 +14,7 @@ use figure::{Account, Entry, Fingerprint, Frame, Mark, Objects, Outcome};
 use i18n::tr;
 use machine::Time;
 use params::Warning;
-use scene::Scene;
+use scene::{Playback, Scene};
 
 /// A value of the games of three processes, or its counterpart for the four voters.
 #[derive(Clone, Copy)]
@@ -306,8 +306,8 @@ impl Diagram for Protocols {
         }
     }
 
-    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
-        with_part!(self, at, part => part.draw(at, frame, into));
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, play: Playback<'_>, into: &mut Scene) {
+        with_part!(self, at, part => part.draw(at, frame, play, into));
     }
 
     fn intervention_marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {

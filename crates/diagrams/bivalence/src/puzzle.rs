@@ -3,12 +3,12 @@
 
 use figure::{Headline, MenuItem, Metric, Outcome, OutcomeKind, Reason, TextAlternative, Verdict};
 use machine::Time;
-use scene::{Rect, Scene, Target};
+use scene::{Glide, Rect, Scene, Target};
 
 /// A puzzle with the reader's present painting.
 pub trait Puzzle {
     /// Draws the puzzle.
-    fn draw(&self, area: Rect, scene: &mut Scene);
+    fn draw(&self, area: Rect, glide: Glide, scene: &mut Scene);
     /// Returns the result.
     fn headline(&self) -> Headline;
     /// Returns the caption.

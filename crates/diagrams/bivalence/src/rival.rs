@@ -26,7 +26,7 @@ use figure::{
 };
 use i18n::tr;
 use machine::Time;
-use scene::{Rect, Scene, TEXT, Target};
+use scene::{Glide, Rect, Scene, TEXT, Target};
 
 /// The id of the verdict on the reader's claims.
 const VERDICT: &str = "claims";
@@ -96,7 +96,7 @@ fn inbox_text(record: &Knowledge) -> String {
 }
 
 impl Puzzle for Claims<'_> {
-    fn draw(&self, area: Rect, scene: &mut Scene) {
+    fn draw(&self, area: Rect, _: Glide, scene: &mut Scene) {
         let area = area.centered((area.w - 6.0).min(WIDTH_MAX), area.h.min(HEIGHT_MAX));
         let rest = chain::draw(self, scene, area.inset(0.0, 3.0));
         if let Some(jump) = self.jumps.first() {

@@ -30,7 +30,7 @@ use i18n::tr;
 use params::Warning;
 use proof::Proof;
 use queries::Query;
-use scene::{Color, Scene, Style};
+use scene::{Color, Playback, Scene, Style};
 
 const STAGE: &str = "stage";
 const WITH_VOTERS: Option<(&str, &str)> = Some(("protocol", "voters"));
@@ -104,13 +104,14 @@ impl Diagram for FourVoters {
         input.label()
     }
 
-    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, play: Playback<'_>, scene: &mut Scene) {
         scene.rect(scene.bounds(), 0.0, Style::fill(Color::Surface));
         if let Some(proof) = &self.proof {
             return proof.draw(scene);
         }
         let (run, now, followed) = (at.run, at.now, at.params.values.followed.voter());
-        let round = RoundPicture { rounds: run.rounds(), now, followed, late_color: run.color() };
+        let (rounds, late_color) = (run.rounds(), run.color());
+        let round = RoundPicture { rounds, now, followed, late_color, play };
         match ViewId::of(frame) {
             ViewId::Path => scene.draw_panes(&mut |pane, scene| match pane.id {
                 STAGE => round.draw(pane.area, scene),

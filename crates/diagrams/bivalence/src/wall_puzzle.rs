@@ -8,14 +8,14 @@ use figure::names::node::marked;
 use figure::{Action, Headline, MenuItem, Metric, TextAlternative, Tone, Verdict, VerdictStatus};
 use i18n::tr;
 use machine::Time;
-use scene::{Rect, Scene, Target};
+use scene::{Glide, Rect, Scene, Target};
 
 /// The id of the wall's only check.
 const AGREEMENT: &str = "agreement";
 
 impl Puzzle for PaintedWall<'_> {
-    fn draw(&self, area: Rect, scene: &mut Scene) {
-        crate::draw::wall::draw(self, area, scene);
+    fn draw(&self, area: Rect, glide: Glide, scene: &mut Scene) {
+        crate::draw::wall::draw(self, area, glide, scene);
     }
 
     fn headline(&self) -> Headline {

@@ -53,25 +53,18 @@ impl ClusterDiagram for Cap {
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let bounds = scene.bounds();
         let area = bounds.inset(if scene.is_narrow() { 8.0 } else { 20.0 }, 8.0);
+        scene.rect(bounds, 0.0, Style::fill(Color::Surface));
         match ViewId::of(frame) {
             ViewId::Cluster => {
-                scene.rect(bounds, 0.0, Style::fill(Color::Surface));
                 panes::draw((&mut self.other, &mut self.waiting), &mut context, frame.zoom, scene);
             }
-            ViewId::Logs => {
-                context.monitor.draw(
-                    context.run,
-                    Frame { view: shared_view::LOGS, ..frame },
-                    scene,
-                );
-            }
+            ViewId::Logs => context.draw_view(shared_view::LOGS, bounds, frame.zoom, scene),
             ViewId::Instants => {
-                scene.rect(bounds, 0.0, Style::fill(Color::Surface));
                 let report = context.monitor.report(context.run, Time::ZERO);
                 instants::draw(&report, context.params.is_stored, area, scene);
             }
             // This view has the same index as the shared one.
-            ViewId::Messages => context.monitor.draw(context.run, frame, scene),
+            ViewId::Messages => context.draw_view(frame.view, bounds, frame.zoom, scene),
         }
     }
 

@@ -47,7 +47,7 @@ pub fn draw(
     scene.draw_panes(&mut |pane, scene| {
         let area = pane.area.inset(if scene.is_narrow() { 2.0 } else { 14.0 }, 0.0);
         if pane.id == STAGE.id {
-            context.monitor.draw_large_cluster(context.run, area, scene);
+            context.monitor.draw_large_cluster(context.run, area, context.play, scene);
         } else if pane.id == TIMELINE.id {
             // Lanes that fill a tall pane would be too far apart to compare.
             let height = area.h.min(1.6 * strip_height);

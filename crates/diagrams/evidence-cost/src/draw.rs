@@ -15,7 +15,7 @@ use figure::panes::{Place, SUMMARY};
 use figure::{Frame, LegendSymbol, Pane};
 use i18n::tr;
 use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle, format_short};
-use scene::{Color, Rect, Scene, Shape, Style};
+use scene::{Beat, Color, Rect, Scene, Shape, Style};
 use store_kit::cluster::{DrawContext, shared_view};
 
 /// The legend symbols that this diagram adds to those of the cluster.
@@ -73,14 +73,10 @@ pub struct Charts<'a> {
 
 impl Charts<'_> {
     /// Draws the view that `frame` requests. Returns the draggable point if it is drawn.
-    pub fn draw(self, frame: Frame, scene: &mut Scene) -> Option<DragHandle> {
+    pub fn draw(mut self, frame: Frame, scene: &mut Scene) -> Option<DragHandle> {
         let (view, area, zoom) = (ViewId::of(frame), scene.bounds(), frame.zoom);
         scene.rect(area, 0.0, Style::fill(Color::Surface));
-        let (params, run) = (self.context.params, self.context.run);
-        if view != ViewId::TradeOff {
-            // The emphasis belongs to the measured run, which only the main picture shows.
-            scene.beat = scene::Beat::default();
-        }
+        let params = self.context.params;
         match view {
             ViewId::TradeOff => {
                 return self.draw_panes(scene);
@@ -97,7 +93,9 @@ impl Charts<'_> {
             ViewId::Systems => rankings::draw_systems(params, self.costs, area, scene),
             ViewId::Methods => rankings::draw_kinds(params, self.costs, area, scene),
             ViewId::Messages => {
-                self.context.monitor.draw_view(run, (shared_view::MESSAGES, area, zoom), scene);
+                // The emphasis belongs to the measured run, which only the main picture shows.
+                self.context.play.beat = Beat::NONE;
+                self.context.draw_view(shared_view::MESSAGES, area, zoom, scene);
             }
         }
         None
@@ -108,7 +106,7 @@ impl Charts<'_> {
         let run = MeasuredRun { params, cost: costs.selected(params), run: &costs.excerpt(params) };
         scene.draw_panes(&mut |pane, scene| {
             if pane.id == STAGE.id {
-                strip::draw(run, self.playhead, pane.area, scene);
+                strip::draw(run, self.playhead, pane.area, self.context.play, scene);
             } else if pane.id == CHART.id {
                 let shares = strip::shares(run, self.playhead);
                 handle = Some(trade_off::draw(params, costs, shares, pane.area, scene));

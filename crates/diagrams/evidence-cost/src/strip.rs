@@ -11,7 +11,7 @@ use super::trade_off::draw_selected;
 use diagram_kit::cast::{self, progress};
 use i18n::tr;
 use machine::Time;
-use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
+use scene::{Color, Hit, Playback, Point, Rect, Scene, Shape, Style, TextStyle};
 
 /// The height of a line of small text.
 const LINE: f32 = 17.0;
@@ -33,7 +33,13 @@ pub fn shares(measured_run: MeasuredRun<'_>, playhead: Time) -> [f32; 2] {
 }
 
 /// Draws the strip at a time of the playhead.
-pub fn draw(measured_run: MeasuredRun<'_>, playhead: Time, area: Rect, scene: &mut Scene) {
+pub fn draw(
+    measured_run: MeasuredRun<'_>,
+    playhead: Time,
+    area: Rect,
+    play: Playback<'_>,
+    scene: &mut Scene,
+) {
     let area = area.centered(area.w, area.h.min(HEIGHT_MAX));
     let (nodes, timeline) = if area.is_narrow() {
         let (nodes, rest) = area.split_top((area.h - NARROW_TIMELINE_HEIGHT - 4.0).max(0.0));
@@ -49,7 +55,7 @@ pub fn draw(measured_run: MeasuredRun<'_>, playhead: Time, area: Rect, scene: &m
     let now = measured_run.run.time(playhead);
     draw_timeline(measured_run, now, line, scene);
     draw_costs(measured_run, now, (timeline, labels), scene);
-    network::draw(measured_run, playhead, nodes, scene);
+    network::draw(measured_run, playhead, nodes, play, scene);
 }
 
 /// Names the run beside the mark of the selected lifetime, below the result of any trial.

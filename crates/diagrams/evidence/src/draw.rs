@@ -89,7 +89,7 @@ const MESSAGE_ZOOM: f32 = 4.0;
 
 impl Picture<'_> {
     /// Draws the view that `frame` asks for.
-    pub fn draw(self, frame: Frame, scene: &mut Scene) {
+    pub fn draw(mut self, frame: Frame, scene: &mut Scene) {
         let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(bounds, 0.0, Style::fill(Color::Surface));
         match ViewId::of(frame) {
@@ -98,8 +98,8 @@ impl Picture<'_> {
                 _ => timeline::draw(&self, pane.area, frame.zoom, scene),
             }),
             ViewId::Messages => {
-                let view = (shared_view::MESSAGES, bounds, frame.zoom * MESSAGE_ZOOM);
-                self.context.monitor.draw_view(self.context.run, view, scene);
+                let zoom = frame.zoom * MESSAGE_ZOOM;
+                self.context.draw_view(shared_view::MESSAGES, bounds, zoom, scene);
             }
         }
     }

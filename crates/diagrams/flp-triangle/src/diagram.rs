@@ -28,7 +28,7 @@ use figure::{
 use i18n::tr;
 use machine::{NodeId, Time};
 use params::{Parameters, Warning};
-use scene::{Scene, Target};
+use scene::{Playback, Scene, Target};
 use sim::{Input, Intervention, NodeNames};
 
 /// The diagram, which has no state apart from the run.
@@ -144,8 +144,8 @@ impl Diagram for Triangle {
         tr!("let {name} propose {value}", name = common::name(names, node), value = bit(code as u8))
     }
 
-    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
-        Picture { params: at.params, run: at.run, zoom: frame.zoom }.draw(frame, into);
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, play: Playback<'_>, into: &mut Scene) {
+        Picture { params: at.params, run: at.run, zoom: frame.zoom, play }.draw(frame, into);
     }
 
     fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {

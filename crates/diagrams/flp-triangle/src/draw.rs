@@ -21,7 +21,7 @@ use diagram_kit::lanes_view::Message;
 use figure::Frame;
 use i18n::tr;
 use machine::{NodeId, Time};
-use scene::{Color, Rect, Scene, Shape, Style};
+use scene::{Color, Playback, Rect, Scene, Shape, Style};
 
 pub use panes::PANES;
 pub use summary::LABELS;
@@ -48,6 +48,8 @@ pub struct Picture<'a> {
     pub run: &'a Run,
     /// The length of time that the space-time diagram shows, relative to its default.
     pub zoom: f32,
+    /// The state of the playback.
+    pub play: Playback<'a>,
 }
 
 impl Picture<'_> {

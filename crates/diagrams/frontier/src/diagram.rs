@@ -159,7 +159,7 @@ impl ClusterDiagram for Frontier {
             ViewId::Frontier => {
                 let (live, followed_request) =
                     (Live::new(run, context.monitor), self.followed_requests.shown(params));
-                self.picture.draw(&chart, &live, followed_request, &self.map, scene);
+                self.picture.draw(&chart, &live, followed_request, &self.map, context.play, scene);
             }
             ViewId::AllDesigns => _ = chart.draw(area, scene),
             ViewId::Map => {
@@ -171,7 +171,7 @@ impl ClusterDiagram for Frontier {
                 draw_map(&mut context, &self.map, better_leader, (area, frame.zoom), scene);
             }
             ViewId::Messages => {
-                context.monitor.draw_view(run, (shared_view::MESSAGES, area, frame.zoom), scene);
+                context.draw_view(shared_view::MESSAGES, area, frame.zoom, scene);
             }
         }
     }

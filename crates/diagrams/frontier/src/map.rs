@@ -20,7 +20,7 @@ use diagram_kit::parts::label::try_fit;
 use diagram_kit::plot::Plot;
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
+use scene::{Color, Hit, Playback, Point, Rect, Scene, Style, TextStyle};
 use store_kit::geography::{Map, Sites};
 
 /// The colour of a followed request's route, of its stopwatch and of its bar in the chart.
@@ -46,6 +46,8 @@ pub struct DesignMap<'a> {
     pub charted: Option<(&'a Measurement, [Axis; 2])>,
     /// The state of the main run, for the user's design.
     pub live: Option<&'a Live<'a>>,
+    /// The state of the playback.
+    pub play: Playback<'a>,
 }
 
 /// Returns the position of the mark that identifies a map's design in the chart.
@@ -89,8 +91,8 @@ impl DesignMap<'_> {
             self.draw_names(&places, &mut room, scene);
             if let Some(live) = self.live {
                 live.draw_selection(&places, scene);
-                let followed_request = self.followed_request.map(|(request, _)| request);
-                live.draw_other_request(followed_request, &places, &mut room, scene);
+                let request = self.followed_request.map(|(request, _)| request);
+                live.draw_other_request(request, &places, &mut room, self.play.beat, scene);
             }
         });
         places

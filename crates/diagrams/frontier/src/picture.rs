@@ -18,7 +18,7 @@ use figure::panes::{Place, SUMMARY};
 use figure::{Action, Pane};
 use i18n::tr;
 use machine::{NodeSet, Ratio, Time};
-use scene::{Color, Hit, Point, Rect, Scene, Shape, Style};
+use scene::{Color, Hit, Playback, Point, Rect, Scene, Shape, Style};
 use store_kit::geography::{Map, Sites};
 
 const STAGE: Pane = Pane {
@@ -94,6 +94,7 @@ impl Picture {
         live: &Live<'_>,
         followed_request: Option<&FollowedRequest>,
         coasts: &Map,
+        play: Playback<'_>,
         scene: &mut Scene,
     ) {
         let (params, designs) = (chart.params, chart.designs);
@@ -104,7 +105,7 @@ impl Picture {
         let mut geometry = None;
         scene.draw_panes(&mut |pane, scene| {
             if pane.id == CHART.id {
-                geometry = Some(self.draw_chart(chart, scene));
+                geometry = Some(self.draw_chart(chart, play.is_playing, scene));
             }
         });
         let has_own_pane = scene.pane(RIVAL.id).is_some();
@@ -138,7 +139,7 @@ impl Picture {
             (id, _) if id == CHART.id => {}
             // Without its own pane, a design that the reader points at takes the user's map.
             (id, Some(rival)) if id == RIVAL.id || !has_own_pane => {
-                draw_rival(params, rival, other, cites_chart, coasts, pane.area, scene);
+                draw_rival(params, rival, other, cites_chart, coasts, (pane.area, play), scene);
             }
             (id, None) if id == RIVAL.id => draw_no_rival(chart, coasts, pane.area, scene),
             _ => {
@@ -155,6 +156,7 @@ impl Picture {
                     followed_request: own,
                     charted: designs.user_design().zip(cites_chart.then(|| params.values.axes())),
                     live: Some(live),
+                    play,
                 };
                 places = Some(map.draw(pane.area, scene));
             }
@@ -165,10 +167,10 @@ impl Picture {
         }
     }
 
-    fn draw_chart(&mut self, chart: &Chart<'_>, scene: &mut Scene) -> Geometry {
+    fn draw_chart(&mut self, chart: &Chart<'_>, is_playing: bool, scene: &mut Scene) -> Geometry {
         let inputs = (chart.designs.measured().count(), chart.user_values);
         let is_current = |it: &DrawnChart| {
-            scene.is_playing
+            is_playing
                 && (it.inputs, &it.scene.panes, it.scene.print)
                     == (inputs, &scene.panes, scene.print)
         };
@@ -182,8 +184,7 @@ impl Picture {
         // Beside the user's map alone, the chart is about that design and leaves out the models.
         let has_models = scene.pane(STAGE.id).is_none() || scene.pane(RIVAL.id).is_some();
         let geometry = Chart { has_models, ..*chart }.draw(scene.bounds(), scene);
-        self.chart =
-            scene.is_playing.then(|| DrawnChart { inputs, scene: scene.clone(), geometry });
+        self.chart = is_playing.then(|| DrawnChart { inputs, scene: scene.clone(), geometry });
         geometry
     }
 
@@ -256,7 +257,7 @@ fn draw_rival(
     followed_request: Option<(&FollowedRequest, Time)>,
     cites_chart: bool,
     coasts: &Map,
-    area: Rect,
+    (area, play): (Rect, Playback<'_>),
     scene: &mut Scene,
 ) {
     let plan = &design.plan;
@@ -287,6 +288,7 @@ fn draw_rival(
         followed_request,
         charted,
         live: None,
+        play,
     }
     .draw(area, scene);
 }

@@ -92,7 +92,7 @@ pub fn draw(
     frame: Frame,
     scene: &mut Scene,
 ) {
-    let DrawContext { params, run, monitor } = context;
+    let DrawContext { params, run, monitor, play } = context;
     let (graph, composed) = diagram.computed(params);
     let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
     scene.rect(bounds, 0.0, Style::fill(Color::Surface));
@@ -103,13 +103,13 @@ pub fn draw(
             let report = &monitor.report(run, now);
             let trips = trips::followed(params, graph, &Narrator::new(run, report), report);
             let trip = trips::shown(params, &trips, now);
-            Lanes { diagram, canvas, report, trips: &trips, trip }.draw(monitor, scene);
+            Lanes { diagram, canvas, report, trips: &trips, trip }.draw(monitor, play, scene);
         }
         ViewId::Ages => {
             let report = &monitor.report(run, now);
             let trips = trips::followed(params, graph, &Narrator::new(run, report), report);
             ages::draw(&canvas, report, &trips, &mut diagram.holdings.borrow_mut(), scene);
         }
-        ViewId::Messages => monitor.draw_view(run, (MESSAGES, bounds, frame.zoom), scene),
+        ViewId::Messages => monitor.draw_view(run, (MESSAGES, bounds, frame.zoom), play, scene),
     }
 }

@@ -19,7 +19,7 @@ use figure::Pane;
 use figure::panes::{Place, SUMMARY};
 use i18n::tr;
 use scene::metrics::text_width;
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
+use scene::{Color, Hit, Playback, Point, Rect, Scene, Style, TextStyle};
 use store_kit::cluster::{ClusterMonitor, ClusterReport};
 
 /// The guarantees from top to bottom, starting with those that a stale read violates.
@@ -66,7 +66,7 @@ pub struct Lanes<'a> {
 
 impl Lanes<'_> {
     /// Draws the chosen panes.
-    pub fn draw(&self, monitor: &ClusterMonitor, scene: &mut Scene) {
+    pub fn draw(&self, monitor: &ClusterMonitor, play: Playback<'_>, scene: &mut Scene) {
         let mut staged = None;
         scene.draw_panes(&mut |pane, scene| {
             if pane.id == STAGE.id {
@@ -74,9 +74,9 @@ impl Lanes<'_> {
                 let flights = self.flights(layout);
                 self.add_trip_hit(layout, scene);
                 self.draw_services(layout, &flights, scene);
-                self.draw_clients(layout, scene);
-                self.draw_replicas(layout, monitor, scene);
-                draw_flights(&flights, scene);
+                self.draw_clients(layout, play.beat, scene);
+                self.draw_replicas(layout, monitor, play, scene);
+                draw_flights(&flights, play.beat, scene);
             } else if pane.id == SUMMARY {
                 summary::draw(self, scene);
             } else if let Some(layout) = &staged {

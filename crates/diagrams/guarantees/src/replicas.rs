@@ -11,7 +11,7 @@ use i18n::tr;
 use machine::{NodeId, NodeSet};
 use scene::label::try_fit;
 use scene::metrics::text_width;
-use scene::{Color, Point, Rect, Scene, Style, TextStyle};
+use scene::{Color, Playback, Point, Rect, Scene, Style, TextStyle};
 use sim::LossReason;
 use store_kit::cluster::{self, ClusterMonitor, LoggedMessage, text};
 
@@ -49,20 +49,10 @@ impl Lanes<'_> {
         losses
     }
 
-    /// Returns the replicas that have crashed so far, including those that run again.
-    fn crashed_replicas(&self) -> NodeSet {
-        let outages = self.report.record.outages(self.report.now).into_iter();
-        outages
-            .filter(|it| it.is_crash && it.node.0 < self.report.names.servers)
-            .map(|it| it.node)
-            .collect()
-    }
-
     /// Returns two wordings of the most serious present fault, which are empty if there is none.
     fn fault_wordings(&self, crashed: NodeSet, has_loss: bool) -> [String; 2] {
-        let mut changes = self.report.record.connectivity_changes.iter();
-        let network = changes.rfind(|it| it.at <= self.report.now).filter(|it| it.is_partitioned);
-        match network {
+        let network = self.report.record.connectivity_at(self.report.now);
+        match Some(network).filter(|it| it.is_partitioned) {
             Some(it) if it.components.len() > 1 => [tr!("partition"), ""].map(str::to_owned),
             Some(_) => [tr!("link down"), ""].map(str::to_owned),
             None if !crashed.is_empty() => {
@@ -79,6 +69,7 @@ impl Lanes<'_> {
         &self,
         layout: &Layout,
         monitor: &ClusterMonitor,
+        play: Playback<'_>,
         scene: &mut Scene,
     ) {
         let (area, count) = (layout.replicas, usize::from(self.report.names.servers));
@@ -86,7 +77,7 @@ impl Lanes<'_> {
             return;
         }
         let losses = self.replica_losses();
-        let crashed = self.crashed_replicas();
+        let crashed = self.report.crashed_servers(self.report.now);
         let is_down = |id: &NodeId| self.canvas.run.playhead().state(*id).is_none();
         let faults =
             self.fault_wordings(crashed.iter().filter(is_down).collect(), !losses.is_empty());
@@ -134,18 +125,18 @@ impl Lanes<'_> {
         messages.extend(losses);
         let pairs =
             snapshot.all_servers().iter().flat_map(|b| (0..b.0).map(move |a| (NodeId(a), b)));
-        let changes = report.record.connectivity_changes.iter().map(|it| it.at);
         let network = Network {
             now: report.now,
             area: nodes,
             actors: self.replica_actors(&positions, crashed, nodes, scene),
             links: pairs.filter(|_| !scene.is_narrow() && count <= LINKED_MAX).collect(),
             is_blocked: &|from, to| snapshot.blocked_links.is_blocked(from, to),
-            changed_at: changes.filter(|at| *at <= report.now).max().unwrap_or_default(),
+            changed_at: report.record.connectivity_at(report.now).at,
             messages,
             token: &|_| cast::Value::default(),
             names_partition: false,
             is_main_run: true,
+            play,
         };
         network.draw(scene, &mut |_| {});
     }

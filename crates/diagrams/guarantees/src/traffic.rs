@@ -13,7 +13,7 @@ use machine::{NodeId, Time};
 use protocols::store::client::{Key, Op, Outcome, Value};
 use scene::label::try_fit;
 use scene::number::duration;
-use scene::{Color, Hit, Rect, Scene, TextStyle};
+use scene::{Beat, Color, Hit, Rect, Scene, TextStyle};
 use sim::LossReason;
 use store_kit::cluster::client_box::{ClientBox, latest_operation};
 use store_kit::cluster::{ClientOperation, text};
@@ -178,7 +178,7 @@ impl Lanes<'_> {
     }
 
     /// Draws the clients, each with its latest outcome. A write also shows its duration.
-    pub(super) fn draw_clients(&self, layout: &Layout, scene: &mut Scene) {
+    pub(super) fn draw_clients(&self, layout: &Layout, beat: &Beat, scene: &mut Scene) {
         let (operations, now) = (self.report.operations(), self.report.now);
         for &(client, room) in &layout.clients {
             let ClientBox { activity: [long, short], mut color } =
@@ -203,7 +203,7 @@ impl Lanes<'_> {
             let outcome: &[&str] = if latest.is_some() { &wordings } else { &[] };
             let target = RunTarget::Process(&id).into();
             Client { target, names: &[&name, &id], outcome, color, status: Status::Running }
-                .draw(scene, room);
+                .draw(scene, room, beat);
             scene.add_hit(Hit::new(RunTarget::Process(&id), name, room).symbol("client"));
         }
     }
@@ -222,12 +222,12 @@ fn loss_labels(loss: LossReason) -> [&'static str; 2] {
 }
 
 /// Draws the messages. A lost one is only a cross after a retry, or while its link is in use.
-pub fn draw_flights(flights: &[Flight], scene: &mut Scene) {
+pub fn draw_flights(flights: &[Flight], beat: &Beat, scene: &mut Scene) {
     for Flight { message, client, link, share, loss, is_retried, label, .. } in flights.iter().rev()
     {
         let target = message.target.clone();
         if let Some(share) = share {
-            let area = message.draw(scene, *link, *share);
+            let area = message.draw(scene, *link, *share, beat);
             scene.add_hit(Hit::pointer_only(target, label, area));
             continue;
         }

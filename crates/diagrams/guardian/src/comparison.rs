@@ -10,7 +10,7 @@ use super::diagram::Guardian;
 use super::episode::Script;
 use super::evidence::{Act, Attempt, Attempts};
 use super::finding::{Finding, invariant_verdict, moment};
-use super::pair::{Pair, follow_control_run, retarget};
+use super::pair::{Pair, control_beat, retarget};
 use super::params::{Guard, Params};
 use super::replicas::ClusterView;
 use super::target::GuardianTarget;
@@ -25,7 +25,7 @@ use machine::Time;
 use protocols::store::client::Value;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
+use scene::{Color, Hit, Playback, Point, Rect, Scene, Shape, Style, TextStyle};
 use store_kit::cluster::{ClusterMonitor, ClusterReport, DrawContext, Episode, Run, SHOWN_KEY};
 use store_kit::crash_lane;
 
@@ -77,7 +77,8 @@ pub fn draw(context: &DrawContext<'_, Guardian>, pair: &mut Pair, scene: &mut Sc
     let main = Some((&*context.monitor, context.run));
     let result = moment(params, context.monitor.report(context.run, now), pair);
     let is_last = params.is_manual() && context.run.inputs().iter().all(|it| it.at <= result);
-    let is_still = scene.print || now == result || is_last && now > result && scene.is_playing;
+    let is_still =
+        scene.print || now == result || is_last && now > result && context.play.is_playing;
     pair.read_attempts(&context.monitor.report(context.run, now));
     let control = &pair.control;
     let other = (control.run.now() == now).then_some((&control.monitor, &control.run));
@@ -119,7 +120,8 @@ pub fn draw(context: &DrawContext<'_, Guardian>, pair: &mut Pair, scene: &mut Sc
                 summary::draw([threat, invariant], &panel.attempt_view(), scene);
             }
             Some(panel) => {
-                let drawn = panel.draw(reports[usize::from(!on)].as_ref(), is_pair, scene);
+                let other = reports[usize::from(!on)].as_ref();
+                let drawn = panel.draw(other, is_pair, context.play, scene);
                 centers.extend(drawn.into_iter().filter(|_| on == params.on));
             }
             None => {
@@ -215,10 +217,12 @@ impl Panel<'_> {
         &self,
         other: Option<&ClusterReport<'_>>,
         is_pair: bool,
+        play: Playback<'_>,
         scene: &mut Scene,
     ) -> Vec<Point> {
         let (area, earlier_hits) = (scene.bounds(), std::mem::take(&mut scene.hits));
-        let beat = (self.on != self.params.on).then(|| follow_control_run(scene));
+        let beat = (self.on != self.params.on).then(|| control_beat(play.beat));
+        let play = Playback { beat: beat.as_ref().unwrap_or(play.beat), ..play };
         let report = self.monitor.report(self.run, self.monitor.snapshot().at);
         let (inner, line, gap) = match area.h >= TALL_HEIGHT {
             true => (area.inset(12.0, 7.0), 20.0, 6.0),
@@ -238,12 +242,11 @@ impl Panel<'_> {
         let cluster = Rect { x: area.x + 3.0, w: (area.w - 6.0).max(0.0), ..cluster };
         let cluster = cluster.centered(cluster.w.min(2.6 * cluster.h), cluster.h);
         let view = ClusterView { panel: self, report: &report, verdict: &verdict };
-        let centers = view.draw(cluster, scene);
-        if let Some(beat) = beat {
-            scene.beat = beat;
+        let centers = view.draw(cluster, play, scene);
+        if beat.is_some() {
             // Clicks in this panel must not act on the main run.
             retarget(&mut scene.hits);
-            scene.networks.last_mut().into_iter().for_each(|it| it.is_main_run = false);
+            play.amend_record(|it| it.is_main_run = false);
         }
         scene.hits.splice(..0, earlier_hits);
         centers

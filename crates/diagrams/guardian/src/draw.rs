@@ -62,24 +62,24 @@ impl Picture<'_> {
             ViewId::Logs => LOGS,
             _ => return self.draw_both_runs(bounds, frame.zoom, scene),
         };
-        self.context.monitor.draw_view(self.context.run, (view, bounds, frame.zoom), scene);
+        self.context.draw_view(view, bounds, frame.zoom, scene);
     }
 
     /// Draws the run without the mechanism above the run with it.
     fn draw_both_runs(&mut self, area: Rect, zoom: f32, scene: &mut Scene) {
         let footer_height = if area.is_narrow() { 52.0 } else { 36.0 };
         let (runs, footer) = area.split_top(area.h - footer_height);
-        let DrawContext { run, monitor, params } = &mut self.context;
+        let DrawContext { run, monitor, params, play } = &mut self.context;
         // Without clients there is no history, so the two runs show their messages.
         let view = if params.guard == Guard::Pbft { MESSAGES } else { HISTORY };
         let (top, bottom) = runs.split_top((runs.h / 2.0).round());
         for (on, area) in [(false, top), (true, bottom)] {
             let (control, first_hit) = (&mut self.pair.control, scene.hits.len());
             let [own, other] = if on == params.on {
-                monitor.draw_view(run, (view, area, zoom), scene);
+                monitor.draw_view(run, (view, area, zoom), *play, scene);
                 [monitor.report(run, self.now), control.report(self.now)]
             } else {
-                control.monitor.draw_view(&control.run, (view, area, zoom), scene);
+                control.monitor.draw_view(&control.run, (view, area, zoom), *play, scene);
                 retarget(&mut scene.hits[first_hit..]);
                 [control.report(self.now), monitor.report(run, self.now)]
             };

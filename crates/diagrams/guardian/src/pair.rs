@@ -7,7 +7,7 @@ use super::params::Params;
 use super::target::GuardianTarget;
 use figure::run::Run as _;
 use machine::Time;
-use scene::{Beat, Hit, Scene};
+use scene::{Beat, Hit};
 use sim::Input;
 use std::cell::{RefCell, RefMut};
 use store_kit::cluster::{ClusterReport, ControlRun};
@@ -23,18 +23,16 @@ pub fn retarget(hits: &mut [Hit]) {
     }
 }
 
-/// Lets the scene's beat name the objects of the control run as if it were the main run. Returns the
-/// former beat.
-pub fn follow_control_run(scene: &mut Scene) -> Beat {
-    let former = scene.beat.clone();
-    for targets in [&mut scene.beat.actors, &mut scene.beat.key_messages] {
+/// Returns a beat that names the objects of the control run as if it were the main run.
+pub fn control_beat(beat: &Beat) -> Beat {
+    let [actors, key_messages] = [&beat.actors, &beat.key_messages].map(|targets| {
         let inner = targets.iter().filter_map(|target| match target.decode()? {
             GuardianTarget::InControlRun(inner) => Some(inner),
             _ => None,
         });
-        *targets = inner.collect();
-    }
-    former
+        inner.collect()
+    });
+    Beat { actors, key_messages, growth: beat.growth }
 }
 
 /// The control run, with the evidence of both runs.

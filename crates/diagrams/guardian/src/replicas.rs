@@ -22,7 +22,7 @@ use protocols::store::client::{Outcome, Value};
 use protocols::store::register::FORGED;
 use scene::metrics::text_width;
 use scene::number::duration;
-use scene::{Anchor, Color, Point, Rect, Scene, TextStyle};
+use scene::{Anchor, Color, Playback, Point, Rect, Scene, TextStyle};
 use sim::LossReason;
 use store_kit::cluster::client_box::{ClientBox, latest_operation};
 use store_kit::cluster::text::{self, assignment};
@@ -58,7 +58,7 @@ pub struct ClusterView<'a> {
 
 impl ClusterView<'_> {
     /// Draws the cluster, and returns the centres of the replicas.
-    pub fn draw(&self, area: Rect, scene: &mut Scene) -> Vec<Point> {
+    pub fn draw(&self, area: Rect, play: Playback<'_>, scene: &mut Scene) -> Vec<Point> {
         let (snapshot, report) = (self.panel.monitor.snapshot(), self.report);
         let servers = snapshot.all_servers();
         let clients = NodeSet::first(snapshot.nodes.len()).minus(servers);
@@ -81,10 +81,11 @@ impl ClusterView<'_> {
                 .collect(),
             is_blocked: &|from, to| snapshot.blocked_links.is_blocked(from, to),
             changed_at: changes.filter(|at| *at <= report.now).max().unwrap_or_default(),
-            messages: traffic::transits(self.panel, &losses, scene),
+            messages: traffic::transits(self.panel, &losses, play.beat),
             token: &|id| traffic::token(self.panel, report, id),
             names_partition: false,
             is_main_run: true,
+            play,
         };
         network.draw(scene, &mut |scene| {
             for (id, tag) in servers.iter().zip(&tags) {

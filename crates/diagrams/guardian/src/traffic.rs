@@ -5,7 +5,7 @@ use super::params::Guard;
 use diagram_kit::cast::{Fill, Value};
 use diagram_kit::network::{Role, Transit};
 use figure::RunTarget;
-use scene::Scene;
+use scene::Beat;
 use sim::LossReason;
 use store_kit::cluster::{ClusterReport, LoggedMessage, Purpose};
 
@@ -33,13 +33,13 @@ pub fn token(panel: &Panel<'_>, report: &ClusterReport<'_>, id: u32) -> Value {
 
 /// Returns the recent messages, and the `losses` of the episode's requests. In a script, only the
 /// caption's messages have tokens.
-pub fn transits(panel: &Panel<'_>, losses: &[&LoggedMessage], scene: &Scene) -> Vec<Transit> {
+pub fn transits(panel: &Panel<'_>, losses: &[&LoggedMessage], beat: &Beat) -> Vec<Transit> {
     let snapshot = panel.monitor.snapshot();
     let mut transits = snapshot.transits(&|it, kind| {
         if snapshot.is_routine(kind, it.ends, it.sent) { Role::Routine } else { Role::Watched }
     });
     transits.retain(|it| {
-        let is_key = scene.beat.key_messages.contains(&RunTarget::Message(it.id).into());
+        let is_key = beat.is_key(RunTarget::Message(it.id));
         (is_key || it.role == Role::Watched && !panel.is_still)
             && it.ends.0 != it.ends.1
             && losses.iter().all(|loss| loss.id != it.id)

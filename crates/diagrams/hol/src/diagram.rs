@@ -21,7 +21,7 @@ use figure::{
 };
 use i18n::tr;
 use machine::Time;
-use scene::{Scene, Target};
+use scene::{Playback, Scene, Target};
 use sim::{Input, Intervention, MsgId, NodeNames};
 
 /// The diagram's state apart from the run: cached predictions and measurements.
@@ -126,7 +126,7 @@ impl Diagram for Hol {
         text::intervention(&input.intervention)
     }
 
-    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, _: Playback<'_>, into: &mut Scene) {
         // Show 2.5 retransmission delays or 2 round trips, with a margin of some packets.
         let default_span = match at.params.mode {
             Mode::Ideal => at.params.packet_time * (at.params.resend_after * 5 / 2 + 12),

@@ -13,7 +13,7 @@ use i18n::{tr, translate};
 use machine::NodeId;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Color, Point, Rect, Scene, Style, TextStyle};
+use scene::{Color, Playback, Point, Rect, Scene, Style, TextStyle};
 use store_kit::geography::{ROUTE, Sites};
 
 /// The title of a route, a summary of its strategies for narrow pictures, and those strategies.
@@ -83,7 +83,13 @@ struct Word {
 }
 
 /// Draws the chart into `area`, and returns its scale.
-pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Scale {
+pub fn draw(
+    params: &Params,
+    costs: &Costs,
+    area: Rect,
+    play: Playback<'_>,
+    scene: &mut Scene,
+) -> Scale {
     let narrow = area.is_narrow();
     let rows = ROUTES.map(|(.., strategies)| {
         strategies.iter().map(|it| Bar::of(*it, params, costs)).collect::<Vec<_>>()
@@ -105,7 +111,7 @@ pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Sc
     };
     draw_header(header, [(texts, &[tr!("The request waits for")]), (tracks, wordings)], scene);
     let scale =
-        Scale::new("all-levels", tracks, &rows.each_ref().map(|bars| bars[0]), params, scene);
+        Scale::new("all-levels", tracks, &rows.each_ref().map(|bars| bars[0]), params, play);
     let lists = rows.each_ref().map(|bars| match narrow {
         true => Vec::new(),
         false => list(bars, texts.w, (!scene.print).then_some(params)),

@@ -16,7 +16,7 @@ use i18n::tr;
 use machine::Time;
 use scene::label::{is_free, try_fit};
 use scene::metrics::text_width;
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
+use scene::{Color, Hit, Playback, Point, Rect, Scene, Style, TextStyle, number};
 
 /// The legend symbols that the diagram adds to those of the cluster and the map.
 pub const SYMBOLS: &[LegendSymbol] = &[
@@ -177,12 +177,12 @@ impl Scale {
         area: Rect,
         bars: &[Bar],
         params: &Params,
-        scene: &mut Scene,
+        play: Playback<'_>,
     ) -> Self {
         let target = params.values.latency_target();
         let least = target.unwrap_or(Time::us(1));
         let longest = bars.iter().filter_map(Bar::latency).fold(least, Time::max);
-        Self { area, end: Time::us(scene.ghosts.scale(id, longest.as_us())), target }
+        Self { area, end: Time::us(play.scale(id, longest.as_us())), target }
     }
 
     /// Returns the position of a time.
@@ -248,9 +248,9 @@ impl Scale {
     }
 
     /// Draws the latency that a bar had before the reader's last change, if it was different.
-    pub fn draw_ghost(&self, bar: &Bar, cell: Rect, scene: &mut Scene) {
+    pub fn draw_ghost(&self, bar: &Bar, cell: Rect, play: Playback<'_>, scene: &mut Scene) {
         let has_latency = bar.latency().is_some();
-        let earlier = scene.ghosts.value(bar.strategy.id(), bar.latency().map(Time::as_us));
+        let earlier = play.ghost(bar.strategy.id(), bar.latency().map(Time::as_us));
         let Some(earlier) = earlier.filter(|_| bar.median.is_some()) else { return };
         let (ghost, time) = (self.bar_rect(Time::us(earlier), cell), number::duration(earlier));
         let bar = self.bar_rect(bar.latency().unwrap_or_default(), cell);

@@ -21,7 +21,7 @@ use figure::panes::{Place, SUMMARY};
 use machine::{Ratio, Time};
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
+use scene::{Color, Hit, Playback, Point, Rect, Scene, Style, TextStyle, number};
 
 /// The id of the pane with the bars.
 pub const LEVELS: &str = "levels";
@@ -87,7 +87,7 @@ pub struct Curve<'a> {
 
 impl Curve<'_> {
     /// Draws the chart into `area`, and returns its scale.
-    pub fn draw(&self, area: Rect, scene: &mut Scene) -> Scale {
+    pub fn draw(&self, area: Rect, play: Playback<'_>, scene: &mut Scene) -> Scale {
         let (settings, narrow) = (&self.params.values, area.is_narrow());
         let inner =
             area.centered(area.w, area.h.min(300.0)).inset(if narrow { 5.0 } else { 11.0 }, 0.0);
@@ -106,7 +106,7 @@ impl Curve<'_> {
         let bars: Vec<Bar> = levels.iter().map(|level| self.bar(*level)).collect();
         scene.is_provisional |= bars.iter().any(|bar| bar.awaits(self.costs));
         self.draw_header(&bars, header, tracks, scene);
-        let scale = Scale::new("trade-off", tracks, &bars, self.params, scene);
+        let scale = Scale::new("trade-off", tracks, &bars, self.params, play);
         let light = self.params.texts.sites().light_round_trip();
         let light = light.filter(|it| *it > Time::ZERO && settings.latency_target().is_none());
         for (index, (level, bar)) in levels.into_iter().zip(&bars).enumerate() {
@@ -116,7 +116,7 @@ impl Curve<'_> {
             // Faults can move the leader to another region.
             let may_have_moved = settings.has_random_faults();
             scale.draw(bar, cell, light.filter(|_| asks_leader && !may_have_moved), scene);
-            scale.draw_ghost(bar, cell, scene);
+            scale.draw_ghost(bar, cell, play, scene);
             scene.add_hit(bar.hit(self.params, cell));
         }
         scale.label_target(body, scene);

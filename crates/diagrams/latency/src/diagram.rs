@@ -296,17 +296,19 @@ impl ClusterDiagram for Latency {
                 let mut scale = None;
                 scene.draw_panes(&mut |pane, scene| match pane.id {
                     figure::panes::SUMMARY => super::summary::draw(&curve, &report, scene),
-                    super::curve::LEVELS => scale = Some(curve.draw(pane.area, scene)),
-                    _ => track.draw(pane.area, scene),
+                    super::curve::LEVELS => {
+                        scale = Some(curve.draw(pane.area, context.play, scene))
+                    }
+                    _ => track.draw(pane.area, context.play, scene),
                 });
                 self.scale = scale;
             }
             ViewId::AllLevels => {
-                self.scale = Some(all_levels::draw(params, costs, area, scene));
+                self.scale = Some(all_levels::draw(params, costs, area, context.play, scene));
             }
             ViewId::Map => draw_map(&mut context, &self.map, None, (area, frame.zoom), scene),
             ViewId::Messages => {
-                context.monitor.draw_view(run, (shared_view::MESSAGES, area, frame.zoom), scene);
+                context.draw_view(shared_view::MESSAGES, area, frame.zoom, scene);
             }
         }
     }

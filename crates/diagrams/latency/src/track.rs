@@ -18,7 +18,7 @@ use machine::{NodeId, Time};
 use protocols::store::client::Value;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
+use scene::{Color, Hit, Playback, Point, Rect, Scene, Style, TextStyle, number};
 use sim::Intervention;
 use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::{ClusterMonitor, Run, SHOWN_KEY};
@@ -75,7 +75,7 @@ pub struct Track<'a> {
 
 impl Track<'_> {
     /// Draws the stopwatches and the map into `area`.
-    pub fn draw(&self, area: Rect, scene: &mut Scene) {
+    pub fn draw(&self, area: Rect, play: Playback<'_>, scene: &mut Scene) {
         let narrow = area.is_narrow();
         let [stopwatches, map_area] = match narrow {
             true => area.rows([Fixed(52.0), Share(1.0)], 0.0),
@@ -95,7 +95,7 @@ impl Track<'_> {
         scene.add_hit(Hit::pointer_only(LatencyTarget::Route, label, map_area).symbol("waited"));
         let pins = self.draw_map(map_area, scene);
         self.racers().for_each(|racer| self.draw_trail(racer, &pins, scene));
-        self.draw_network(&pins, scene, &mut |network, scene| {
+        self.draw_network(&pins, play, scene, &mut |network, scene| {
             let boundaries = network.boundaries();
             pins.draw_names(self.monitor, &boundaries, &[], &|it| self.late_value(it), scene);
             let trips = self.race.map(|race| race.own().read.round_trips(self.now()));

@@ -34,7 +34,7 @@ use layers_workbench::{
 };
 use machine::Time;
 use params::Warning;
-use scene::{Color, Rect, Scene, Style, Target};
+use scene::{Color, Playback, Rect, Scene, Style, Target};
 use sim::{Input, Intervention, NodeNames};
 
 /// The id of each verdict, with the statement that is true when the verdict holds.
@@ -208,12 +208,12 @@ impl Diagram for Layers {
         }
     }
 
-    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, play: Playback<'_>, scene: &mut Scene) {
         let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(bounds, 0.0, Style::fill(Color::Surface));
         match (current_view(at), ViewId::of(frame)) {
             (CurrentView::Map(map), ViewId::Overview) => {
-                map.draw_main(&self.settings[0], scene);
+                map.draw_main(&self.settings[0], play, scene);
             }
             (CurrentView::Map(map), _) => map.draw_full_map(self.navigation.tab, scene),
             (_, ViewId::FullMap) => {

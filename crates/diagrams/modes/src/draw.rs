@@ -25,7 +25,7 @@ use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
-use scene::{Color, Rect, Scene, Style, number};
+use scene::{Color, Playback, Rect, Scene, Style, number};
 use store_kit::cluster::{
     ClusterDiagram, ClusterMonitor, ClusterReport, DrawContext, Run, shared_view,
 };
@@ -144,10 +144,10 @@ pub fn draw(context: &mut DrawContext<'_, OperatingModes>, frame: Frame, scene: 
         ViewId::Timeline => return Picture::of(context).draw_timeline(bounds, zoom, scene),
         ViewId::Heartbeats => return board::draw(context, bounds, scene),
         ViewId::Promises => return promises::draw(&Picture::of(context), bounds, scene),
-        ViewId::Cluster => (shared_view::CLUSTER, bounds, zoom),
-        ViewId::Messages => (shared_view::MESSAGES, bounds, zoom),
+        ViewId::Cluster => shared_view::CLUSTER,
+        ViewId::Messages => shared_view::MESSAGES,
     };
-    context.monitor.draw_view(context.run, shared, scene);
+    context.draw_view(shared, bounds, zoom, scene);
 }
 
 /// The data that the main picture and the timelines draw.
@@ -165,17 +165,18 @@ struct Picture<'a> {
     current: Vec<ModePeriod>,
     /// The changes of mode in the whole run.
     changes: Vec<ModeChange>,
+    play: Playback<'a>,
 }
 
 impl<'a> Picture<'a> {
     fn of(context: &'a DrawContext<'_, OperatingModes>) -> Self {
-        let (params, run, monitor) = (context.params, context.run, &*context.monitor);
+        let (&DrawContext { params, run, play, .. }, monitor) = (context, &*context.monitor);
         let [report, whole_run] =
             [run.playhead().now(), Time::MAX].map(|at| monitor.report(run, at));
         let (periods, changes) =
             (periods::of_replicas(&report), whole_run.mode_changes().collect());
         let current = periods::current(&report);
-        Self { params, run, monitor, report, whole_run, periods, current, changes }
+        Self { params, run, monitor, report, whole_run, periods, current, changes, play }
     }
 
     /// Returns true if the system is at its floor at any time in the run.

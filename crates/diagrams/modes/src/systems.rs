@@ -19,7 +19,7 @@ use figure::{Account, Entry, Fingerprint, Frame, Objects};
 use i18n::tr;
 use machine::Time;
 use params::Warning;
-use scene::Scene;
+use scene::{Playback, Scene};
 use sim::{Input, NodeNames};
 use store_kit::cluster::{ClusterAdapter, ClusterMonitor};
 
@@ -236,12 +236,12 @@ impl Diagram for Systems {
         }
     }
 
-    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, play: Playback<'_>, scene: &mut Scene) {
         match by_system(at) {
-            SystemAt::Replicas(at) => self.replicas.draw(at, frame, scene),
+            SystemAt::Replicas(at) => self.replicas.draw(at, frame, play, scene),
             SystemAt::Server(run) => {
                 let is_main_view = frame.view == figure::MAIN_VIEW;
-                draw::draw(run, at.now, is_main_view, scene);
+                draw::draw(run, at.now, is_main_view, play.beat, scene);
             }
         }
     }

@@ -154,7 +154,8 @@ impl LeafNetwork<'_> {
         let (moment, (row, line)) = (self.moment, area.split_top(6.0));
         let (last, mut note) = (moment.read().map(|it| &it.request), None);
         if let Some(read) = last.filter(|it| self.index / 2 != PARTITIONED && !has_failed(it)) {
-            let earlier = scene.ghosts.value(leaf::ALL[self.index].id, Some(latency(read).as_us()));
+            let earlier =
+                self.tree.play.ghost(leaf::ALL[self.index].id, Some(latency(read).as_us()));
             let earlier = earlier.map(Time::us).filter(|it| *it != latency(read));
             let before = meter::draw_bar(row, waited(read, moment.time), earlier, full, scene);
             note = before.map(|time| tr!("before: {time}"));

@@ -33,7 +33,7 @@ fn draw_badge(at: Point, scene: &mut Scene) -> Rect {
 pub fn draw(context: &mut DrawContext<'_, Pacelc>, zoom: f32, scene: &mut Scene) {
     let area = scene.bounds();
     scene.rect(area, 0.0, Style::fill(Color::Surface));
-    context.monitor.draw_view(context.run, (shared_view::CLUSTER, area, zoom), scene);
+    context.draw_view(shared_view::CLUSTER, area, zoom, scene);
     let Some(members) = in_sync_set(context.run) else { return };
     let label = tr!("The in-sync replica set, as the controller has recorded it");
     let hit = |rect| Hit::pointer_only(PacelcTarget::InSync, label, rect).symbol("in-sync");

@@ -95,7 +95,8 @@ impl Pacelc {
             _ => None,
         };
         let (outages, auxiliary) = (&at.report.record.outages(Time::MAX), &self.auxiliary);
-        Tree { at, monitor, leaf_runs, outages, auxiliary, lost_writes }.draw(scene);
+        Tree { at, monitor, leaf_runs, outages, auxiliary, lost_writes, play: context.play }
+            .draw(scene);
     }
 
     /// Returns the first half of the selected store's class: as measured, or else as designed.
@@ -303,7 +304,7 @@ impl ClusterDiagram for Pacelc {
             ViewId::Stores => table::draw(&context.params.values, auxiliary, area, scene),
             ViewId::Map => draw_map(&mut context, &self.map, None, (area, zoom), scene),
             ViewId::Messages => {
-                context.monitor.draw_view(context.run, (shared_view::MESSAGES, area, zoom), scene);
+                context.draw_view(shared_view::MESSAGES, area, zoom, scene);
             }
             ViewId::Cluster => cluster_view::draw(&mut context, zoom, scene),
         }

@@ -19,7 +19,7 @@ use i18n::{tr, translate};
 use machine::Time;
 use scene::label::try_fit;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
+use scene::{Color, Hit, Playback, Point, Rect, Scene, Style, TextStyle};
 use store_kit::setups::Setup;
 
 /// A leaf: one position of one of the two switches.
@@ -227,12 +227,12 @@ impl Card {
     }
 
     /// Draws the measurements of all clients. A low card has room for only the first number.
-    pub fn draw_meters(&self, area: Rect, full: Time, scene: &mut Scene) {
+    pub fn draw_meters(&self, area: Rect, full: Time, play: Playback<'_>, scene: &mut Scene) {
         let [price, other] = self.quantities(full);
         let (tally, note) = (self.tally, TextStyle::new(13.0).muted());
         let is_outdated = self.source == Source::Outdated;
         let median = tally.median_read.filter(|_| !tally.median_fails).map(Time::as_us);
-        let earlier = scene.ghosts.value(self.leaf.id, median).map(Time::us);
+        let earlier = play.ghost(self.leaf.id, median).map(Time::us);
         scene.line(Point::new(area.x, area.y), Point::new(area.right(), area.y), HAIRLINE);
         if self.hides_meters {
             return;

@@ -12,7 +12,7 @@ use diagram_kit::network::{Actor, Body, ClientBody, Network, NodeBody, Role, Tra
 use diagram_kit::parts::text::{attributes, replica as replica_name};
 use i18n::tr;
 use machine::{NodeId, NodeSet};
-use scene::{Color, Hit, Rect, Scene, Style};
+use scene::{Beat, Color, Hit, Playback, Rect, Scene, Style};
 use sim::LossReason;
 use store_kit::cluster::{
     ClusterAt, LoggedMessage, NEVER_WRITTEN, Purpose, SHOWN_KEY, message_token, process_name, text,
@@ -73,24 +73,25 @@ impl<'a> LeafNetwork<'a> {
     /// Draws the network. `annotate` adds the leaf's marks, whose texts the messages avoid.
     pub fn draw(&self, scene: &mut Scene, annotate: &mut dyn FnMut(&Network<'_>, &mut Scene)) {
         let (Moment { replay, time, .. }, [near, far]) = (self.moment, self.layout.zones);
-        let change = replay.record.connectivity_at(*time);
-        let blocked = change.and_then(|it| it.blocked.as_ref());
+        let change = replay.record.blocked_links.iter().rfind(|(at, _)| at <= time);
         let (messages, control) = (self.messages(), self.tree.leaf_runs.control_number(self.index));
         let (actors, links) = self.actors_and_links(&messages);
+        // A leaf has only the messages of its requests, so the caption need not fade any.
+        let beat = &Beat { key_messages: Vec::new(), ..self.tree.play.beat.clone() };
         let network = Network {
             now: *time,
             area: near.union(far),
             actors,
             links,
-            is_blocked: &|from, to| blocked.is_some_and(|it| it.is_blocked(from, to)),
-            changed_at: change.map_or_default(|it| it.at),
+            is_blocked: &|from, to| change.is_some_and(|(_, links)| links.is_blocked(from, to)),
+            changed_at: change.map_or_default(|(at, _)| *at),
             messages,
             token: &|id| self.token(id),
             names_partition: false,
             is_main_run: control.is_none(),
+            play: Playback { beat, ..self.tree.play },
         };
-        // A leaf has only the messages of its requests, so the caption need not fade any.
-        let (keys, first_hit) = (std::mem::take(&mut scene.beat.key_messages), scene.hits.len());
+        let first_hit = scene.hits.len();
         // The first replica's name keeps clear of the round trips below it.
         let (below, index) = (
             self.layout.replica(0, 0).0.offset(0.0, self.layout.radius + 9.0),
@@ -101,7 +102,6 @@ impl<'a> LeafNetwork<'a> {
             scene.reserved.remove(index);
             annotate(&network, scene);
         });
-        scene.beat.key_messages = keys;
         if control.is_some() {
             add_control_messages(&network, control, scene);
         } else if !self.is_current() {

@@ -21,7 +21,7 @@ use figure::LegendSymbol;
 use i18n::tr;
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Rect, Scene, Shape, Style};
+use scene::{Color, Hit, Playback, Rect, Scene, Shape, Style};
 use store_kit::cluster::{ClusterAt, ClusterMonitor, Outage};
 
 /// The legend symbols of the tree.
@@ -67,6 +67,8 @@ pub struct Tree<'a> {
     pub auxiliary: &'a Auxiliary,
     /// The number of acknowledged writes that the main run has lost, if that is its result.
     pub lost_writes: Option<usize>,
+    /// The state of the playback.
+    pub play: Playback<'a>,
 }
 
 impl Tree<'_> {
@@ -75,7 +77,7 @@ impl Tree<'_> {
         scene.rect(scene.bounds(), 0.0, Style::fill(Color::Surface));
         let report = &self.at.report;
         let main_requests = self.leaf_runs.phases.requests(report.record, report.operations());
-        let cards = [0, 1, 2, 3].map(|it| self.card(it, &main_requests, scene.is_playing));
+        let cards = [0, 1, 2, 3].map(|it| self.card(it, &main_requests, self.play.is_playing));
         scene.is_provisional |= cards.iter().any(|it| it.source == Source::Outdated);
         scene.draw_panes(&mut |pane, scene| match leaf::ALL
             .iter()
@@ -91,7 +93,7 @@ impl Tree<'_> {
         let (card, settings, pane) = (&cards[index], &self.at.params.values, scene.bounds());
         let area = pane.centered(pane.w.min(pane.h * ASPECT_MAX), pane.h).inset(1.0, 1.0);
         let has_band = scene.panes.iter().any(|it| it.is_band);
-        let (text, full) = (typography(scene), self.bar_scale(index / 2, cards, scene));
+        let (text, full) = (typography(scene), self.bar_scale(index / 2, cards));
         let line = text.outcome.font.size + 8.0;
         let meters = match area.h - if has_band { products::HEIGHT } else { 0.0 } {
             _ if settings.is_short() => line,
@@ -132,7 +134,7 @@ impl Tree<'_> {
         }
         match settings.is_short() {
             true => drawing.draw_reads(meters, full, scene),
-            false => card.draw_meters(meters, full, scene),
+            false => card.draw_meters(meters, full, self.play, scene),
         }
         if let Some(count) = lost {
             draw_lost_writes(count, loss, scene);
@@ -143,7 +145,7 @@ impl Tree<'_> {
     }
 
     /// Returns the latency that fills the bars of a branch.
-    fn bar_scale(&self, branch: usize, cards: &[Card; 4], scene: &mut Scene) -> Time {
+    fn bar_scale(&self, branch: usize, cards: &[Card; 4]) -> Time {
         let slowest = |index: usize| {
             if !self.at.params.values.is_short() {
                 return cards[index].tally.median_read;
@@ -155,7 +157,7 @@ impl Tree<'_> {
             own.filter(|it| is_read(it) && !has_failed(it)).map(latency).chain([round_trip]).max()
         };
         let slowest = slowest(2 * branch).max(slowest(2 * branch + 1)).unwrap_or_default();
-        Time::us(scene.ghosts.scale(leaf::ALL[2 * branch].id, slowest.as_us()))
+        Time::us(self.play.scale(leaf::ALL[2 * branch].id, slowest.as_us()))
     }
 
     /// Returns the card of the leaf with an index.

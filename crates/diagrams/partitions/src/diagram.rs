@@ -30,7 +30,7 @@ use i18n::tr;
 use machine::Time;
 use params::{Parameters, Warning};
 use protocols::detector::estimate::Method;
-use scene::{Scene, Target};
+use scene::{Playback, Scene, Target};
 use sim::{Input, Intervention, NodeNames};
 
 /// The partitions diagram. Its only state outside the run is the table of faults.
@@ -41,7 +41,8 @@ pub struct Partitions {
 
 impl Partitions {
     fn picture<'a>(&'a self, at: RunAt<'a, Self>) -> Picture<'a> {
-        Picture { params: at.params, run: at.run, truth: ground_truth(at.run), table: &self.table }
+        let (RunAt { params, run, .. }, play) = (at, Playback::PAUSED);
+        Picture { params, run, truth: ground_truth(run), table: &self.table, play }
     }
 }
 
@@ -140,8 +141,8 @@ impl Diagram for Partitions {
         common::intervention(params.names(), &input.intervention)
     }
 
-    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
-        self.picture(at).draw(frame, into);
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, play: Playback<'_>, into: &mut Scene) {
+        Picture { play, ..self.picture(at) }.draw(frame, into);
     }
 
     fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {

@@ -19,8 +19,9 @@ use super::record::ProcessEventKind;
 use super::report::ReportInput;
 use super::run::Run;
 use super::table::Table;
-pub use cluster::{ProcessMarker, badge, link};
+pub use cluster::{badge, unreliable_link};
 use diagram_kit::cast::{Fill, Node, Side, Status, Value};
+use diagram_kit::network::{Actor, Body, NodeBody};
 use figure::{Frame, RunTarget};
 use i18n::tr;
 pub use kinds::LABELS;
@@ -29,7 +30,7 @@ use machine::{NodeId, NodeSet, Time};
 pub use messages::{PROBE, RAFT};
 pub use overview::PANES;
 use protocols::detector::estimate::Method;
-use scene::{Color, Hit, Point, Rect, Scene, Shape, Style};
+use scene::{Beat, Color, Hit, Playback, Point, Rect, Scene, Shape, Style};
 
 /// The style of a node that is up, and of the correct belief that it is.
 const UP: Style = Style::fill(Color::Green).alpha(45);
@@ -48,6 +49,8 @@ pub struct Picture<'a> {
     pub truth: GroundTruth<'a>,
     /// The measurements for each kind of fault.
     pub table: &'a Table,
+    /// The state of the playback.
+    pub play: Playback<'a>,
 }
 
 impl Picture<'_> {
@@ -102,6 +105,16 @@ impl Picture<'_> {
         }
     }
 
+    /// Returns a node with its place in a network.
+    fn actor(&self, id: NodeId, (at, radius): (Point, f32), side: Side) -> Actor {
+        let name = crate::text::id(id);
+        let Node { target, value, status, was_down, .. } = self.node(id, "");
+        let (label, captions) = (tr!("Node {node}", node = name), vec![name.clone()]);
+        let body =
+            NodeBody { at, radius, captions, side, value, status, was_down, is_leader: false };
+        Actor { id, target, name, label, symbol: status_symbol(status), body: Body::Node(body) }
+    }
+
     /// Returns the time at the playhead.
     pub fn now(&self) -> Time {
         self.run.playhead().now()
@@ -124,8 +137,8 @@ fn status_symbol(status: Status) -> &'static str {
 }
 
 /// Draws a node with its hit region.
-fn draw_node(node: &Node<'_>, (at, radius): (Point, f32), side: Side, scene: &mut Scene) {
-    let rect = node.draw(scene, at, radius, side);
+fn draw_node(node: &Node<'_>, (at, radius): (Point, f32), beat: &Beat, scene: &mut Scene) {
+    let rect = node.draw(scene, at, radius, Side::Above, beat);
     let hit = Hit::new(node.target.clone(), tr!("Node {node}", node = node.name), rect);
     scene.add_hit(hit.symbol(status_symbol(node.status)));
 }

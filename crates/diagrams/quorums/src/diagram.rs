@@ -119,7 +119,7 @@ impl ClusterDiagram for Register {
         self.search.work(params, events)
     }
 
-    fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
+    fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let (bounds, view) = (scene.bounds(), ViewId::of(frame));
         scene.rect(bounds, 0.0, Style::fill(Color::Surface));
         if view == ViewId::Staleness {
@@ -127,8 +127,7 @@ impl ClusterDiagram for Register {
             self.staleness.work(&context.params.values);
         }
         self.row = None;
-        let mut shared =
-            |view| context.monitor.draw_view(context.run, (view, bounds, frame.zoom), scene);
+        let mut shared = |view| context.draw_view(view, bounds, frame.zoom, scene);
         match view {
             ViewId::Overlap => scene.draw_panes(&mut |pane, scene| match pane.id {
                 figure::panes::SUMMARY => super::summary::draw(&context, scene),

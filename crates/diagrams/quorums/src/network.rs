@@ -5,7 +5,6 @@ use super::diagram::Register;
 use super::gathering::{Gathering, is_write_id};
 use super::overlap::is_scripted;
 use diagram_kit::network::{Network, Role, Transit};
-use machine::Time;
 use protocols::store::client::WireMessage;
 use protocols::store::register::{Abd, PeerMessage};
 use scene::{Rect, Scene};
@@ -42,7 +41,6 @@ impl RowNetwork<'_> {
         let RowTraffic { row, clients, .. } = traffic[BELOW];
         let mut actors = row.actors(monitor, run, byzantine);
         actors.extend(clients.iter().map(|client| client_actor(monitor, run, *client)));
-        let change = report.record.connectivity_at(report.now);
         let network = Network {
             now: report.now,
             area,
@@ -52,7 +50,7 @@ impl RowNetwork<'_> {
                 .map(|(id, _)| (*id, snapshot.nodes[id.index()].receiver))
                 .collect(),
             is_blocked: &|from, to| snapshot.blocked_links.is_blocked(from, to),
-            changed_at: change.map_or(Time::ZERO, |it| it.at),
+            changed_at: report.record.connectivity_at(report.now).at,
             messages: self.transits(scene),
             token: &|id| match report
                 .record
@@ -65,6 +63,7 @@ impl RowNetwork<'_> {
             },
             names_partition: true,
             is_main_run: true,
+            play: self.context.play,
         };
         let routes = |ends, message: Option<u32>| {
             traffic[usize::from(message.is_some_and(|id| self.serves_write(id)))].route(ends)
@@ -113,7 +112,7 @@ impl RowNetwork<'_> {
         let has_token = |message: &Transit, _| {
             tokens.iter().any(|it| it.id == message.id) && self.deserves_token(message.id)
         };
-        let mut transits = snapshot.notable_transits(scene, &has_token);
+        let mut transits = snapshot.notable_transits(self.context.play.beat, &has_token);
         for gathering in self.gatherings.iter().flatten() {
             // Only the crosses stay after the request succeeds, or once the link is used again.
             let has_tokens = !scene.is_narrow() && !gathering.request.answered_by(now);

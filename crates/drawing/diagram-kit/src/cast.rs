@@ -12,7 +12,7 @@
 //! | Log entry | [`entry_box`] | A box that is dashed until the entry is committed |
 //! | Awaited replies | [`slots`] | Slots that fill as the replies arrive |
 //!
-//! The painters take their emphasis from the scene's [`Beat`](scene::Beat). They know no protocol,
+//! The painters take their emphasis from a [`Beat`]. They know no protocol,
 //! choose no layout, and leave the hit regions to their callers.
 
 mod client;
@@ -28,10 +28,10 @@ pub use marks::{Line, aside, slots, slots_width, timer, zigzag};
 pub use message::{MESSAGE_RADIUS, Message, cross, faint_dot, half_width, progress, token, trail};
 pub use node::{Node, Side, disc, fills_page, node_body, node_radius};
 
-use scene::{Scene, Target, TextStyle};
+use scene::{Beat, Scene, Target, TextStyle};
 
 /// Returns the style of a node's or a client's name, which is dark while the caption is about it.
-fn name_style(scene: &Scene, target: &Target) -> TextStyle {
+fn name_style(scene: &Scene, beat: &Beat, target: &Target) -> TextStyle {
     let style = TextStyle::new(if fills_page(scene) { 15.0 } else { 13.0 }).middle();
-    if scene.beat.actors.contains(target) { style } else { style.muted() }
+    if beat.actors.contains(target) { style } else { style.muted() }
 }

@@ -22,7 +22,7 @@ mod partitions;
 mod route;
 
 pub use actors::{Actor, Body, ClientBody, LEADER_GAP, NodeBody};
-pub use links::one_way_link;
+pub use links::{failed_link, one_way_link};
 pub use losses::{draw_loss, loss_label, travelled_share};
 pub use messages::{Role, Transit};
 pub use route::{Route, lane};
@@ -30,7 +30,7 @@ pub use route::{Route, lane};
 use self::partitions::Boundary;
 use crate::cast::{Line, Status, Value};
 use machine::{NodeId, Time};
-use scene::{DrawnNetwork, DrawnNode, Point, Rect, Scene};
+use scene::{DrawnNetwork, DrawnNode, Playback, Point, Rect, Scene};
 
 /// The state of a network at one time, with the places of its actors.
 pub struct Network<'a> {
@@ -54,6 +54,8 @@ pub struct Network<'a> {
     pub names_partition: bool,
     /// False for a run that is shown for comparison. Its objects get no hit regions.
     pub is_main_run: bool,
+    /// The state of the playback.
+    pub play: Playback<'a>,
 }
 
 /// The function that returns the route between two actors, for a message's id or else for their link.
@@ -81,14 +83,14 @@ impl Network<'_> {
         annotate: &mut dyn FnMut(&mut Scene),
     ) {
         let painter = Painter { network: self, routes, boundaries: partitions::find(self) };
-        let losses = painter.losses(scene);
+        let losses = painter.losses();
         painter.draw_links(scene, &losses);
         painter.draw_boundaries(scene);
         painter.draw_actors(scene);
         annotate(scene);
         painter.draw_losses(scene, &losses);
         painter.draw_flights(scene);
-        scene.networks.push(self.record());
+        self.play.record(|all| all.push(self.record()));
     }
 
     /// Returns the line between the outlines of two actors, if both are drawn.

@@ -13,7 +13,7 @@ use crate::{Account, Fingerprint, Frame, Milestone, Objects, Outcome};
 use i18n::tr;
 use machine::Time;
 use params::{Parameters, Warning};
-use scene::Scene;
+use scene::{Playback, Scene};
 
 /// A time that the reader can jump to, and the label of its button.
 pub type TimeJump = (Time, &'static str);
@@ -167,7 +167,7 @@ pub trait Diagram: Sized + 'static {
     fn intervention_label(params: &Self::Params, input: &InputOf<Self::Run>) -> String;
 
     /// Draws one view of the run at the playhead into an empty scene of the frame's size.
-    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene);
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, play: Playback<'_>, into: &mut Scene);
     /// Returns the timeline marks for the reader's interventions.
     fn intervention_marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
         let notation = Self::notation(at.params);

@@ -2,7 +2,7 @@
 
 use crate::target::Target;
 
-/// The emphasis of one frame. A figure sets it before its diagram draws.
+/// The emphasis of one frame.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Beat {
     /// The objects that the present sentence is about.
@@ -15,6 +15,14 @@ pub struct Beat {
 }
 
 impl Beat {
+    /// No emphasis.
+    pub const NONE: &Self = &Self { actors: Vec::new(), key_messages: Vec::new(), growth: None };
+
+    /// Returns true if the reader should follow a message.
+    pub fn is_key(&self, message: impl Into<Target>) -> bool {
+        !self.key_messages.is_empty() && self.key_messages.contains(&message.into())
+    }
+
     /// Returns true if a message would distract the reader from the key messages.
     #[must_use]
     pub fn is_faint(&self, message: &Target) -> bool {

@@ -17,7 +17,7 @@ pub const TEXT: TextStyle = TextStyle::new(13.0);
 
 impl Scene {
     /// Empties the scene and sets its size. It keeps the buffers, so that a frame allocates little,
-    /// and it keeps [`Scene::pointed`], [`Scene::print`], [`Scene::is_playing`] and [`Scene::glide`].
+    /// and it keeps [`Scene::pointed`] and [`Scene::print`].
     pub fn clear(&mut self, width: f32, height: f32) {
         self.width = width;
         self.height = height;
@@ -27,13 +27,11 @@ impl Scene {
         self.is_provisional = false;
         self.is_excerpt = false;
         self.spare_height = 0.0;
-        self.beat = crate::Beat::default();
         self.time_axis = None;
         self.time_bands.clear();
         self.names.clear();
         self.labels.clear();
         self.panes.clear();
-        self.networks.clear();
         self.highlights.clear();
         self.reserved.clear();
         self.unfitted.clear();

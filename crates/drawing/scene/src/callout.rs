@@ -2,8 +2,7 @@
 
 use crate::geometry::sin_cos;
 use crate::item::{Color, Font, Item, Point, Rect, Scene, Segment, Style};
-use crate::metrics::text_width;
-use crate::validate::text_box;
+use crate::metrics::{text_box, text_width};
 
 /// The font, the height and the horizontal padding of a callout. `web/css/steps.css` draws it.
 const FONT: Font = Font { size: 13.0, bold: false };

@@ -1,7 +1,7 @@
 //! The areas in which a scene differs from an earlier one, so that a painter can keep the rest.
 
 use crate::item::{Item, Rect, Scene, Segment};
-use crate::validate::text_box;
+use crate::metrics::text_box;
 
 /// The largest number of changed batches for which a partial painting saves time.
 const CHANGES_MAX: usize = 96;

@@ -3,7 +3,7 @@
 //! The parts are *hit regions*: the rectangles and lines that the reader can point at.
 
 use crate::item::{Color, Hit, Item, Point, Rect, Scene, Style};
-use crate::validate::text_box;
+use crate::metrics::text_box;
 
 /// The opacity of a frame that crosses text.
 const FAINT_ALPHA: u8 = 90;

@@ -3,7 +3,8 @@
 //! A *ghost* is the earlier value of a bar. A picture reports each value and each scale under an id
 //! while it draws, and receives the ghost and the scale to use.
 
-use crate::{Color, Rect, Scene, Style};
+use crate::{Color, Playback, Rect, Scene, Style};
+use std::cell::RefCell;
 
 /// A new comparison drops a scale that is more than this many times as long as its values need.
 const EXCESS_MAX: u64 = 8;
@@ -16,7 +17,7 @@ struct Scale {
     needed: u64,
 }
 
-/// The memory of a picture's bars. A figure lends it to each scene that its diagram draws.
+/// The memory of a picture's bars. A figure lends it to its diagram for each frame.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ghosts {
     earlier: Vec<(&'static str, u64)>,
@@ -34,24 +35,30 @@ impl Ghosts {
         }
         self.is_comparing = true;
     }
+}
 
+impl Playback<'_> {
     /// Records the present value of the bar `id`, if it has one. Returns its earlier value.
-    pub fn value(&mut self, id: &'static str, value: Option<u64>) -> Option<u64> {
-        self.drawn.retain(|(other, _)| *other != id);
-        self.drawn.extend(value.map(|value| (id, value)));
-        self.earlier.iter().find(|(other, _)| *other == id).map(|(_, value)| *value)
+    #[must_use]
+    pub fn ghost(self, id: &'static str, value: Option<u64>) -> Option<u64> {
+        let mut ghosts = self.ghosts?.borrow_mut();
+        ghosts.drawn.retain(|(other, _)| *other != id);
+        ghosts.drawn.extend(value.map(|value| (id, value)));
+        ghosts.earlier.iter().find(|(other, _)| *other == id).map(|(_, value)| *value)
     }
 
     /// Returns the end of the scale `id`, whose largest value is `needed`. During a comparison, the
     /// scale doubles when a value leaves it, because an exact fit would hide that value's growth.
-    pub fn scale(&mut self, id: &'static str, needed: u64) -> u64 {
-        let kept = self.scales.iter().find(|it| self.is_comparing && it.id == id && it.end > 0);
+    #[must_use]
+    pub fn scale(self, id: &'static str, needed: u64) -> u64 {
+        let Some(mut ghosts) = self.ghosts.map(RefCell::borrow_mut) else { return needed };
+        let kept = ghosts.scales.iter().find(|it| ghosts.is_comparing && it.id == id && it.end > 0);
         let mut end = kept.map_or(needed, |scale| scale.end);
         while end < needed {
             end = end.saturating_mul(2);
         }
-        self.scales.retain(|scale| scale.id != id);
-        self.scales.push(Scale { id, end, needed });
+        ghosts.scales.retain(|scale| scale.id != id);
+        ghosts.scales.push(Scale { id, end, needed });
         end
     }
 }

@@ -256,15 +256,6 @@ pub struct Hit {
     pub symbol: &'static str,
 }
 
-/// The distance by which an animated picture trails its figure. It is zero in every static image.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Glide {
-    /// The steps by which the picture is behind the playhead, from -1 after a step back to 1.
-    pub steps: f32,
-    /// The share of the last change of settings that the picture has yet to show, from 0 to 1.
-    pub change: f32,
-}
-
 /// A display list.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scene {
@@ -290,12 +281,6 @@ pub struct Scene {
     pub is_excerpt: bool,
     /// The height that the picture leaves blank, and that an export can therefore omit.
     pub spare_height: f32,
-    /// The state of the animation, for a diagram whose clock counts steps.
-    pub glide: Glide,
-    /// True if the scene is a frame of a playback. New objects then grow instead of appearing.
-    pub is_playing: bool,
-    /// The emphasis of the narration's present sentence.
-    pub beat: crate::Beat,
     /// Each id that has an author's name, with that name. It replaces the id in the finished scene.
     pub names: Vec<(String, String)>,
     /// Each fixed label that has an author's text, with that text.
@@ -304,12 +289,8 @@ pub struct Scene {
     pub panes: Vec<crate::PlacedPane>,
     /// The area of the pane that is being drawn.
     pub pane_area: Option<Rect>,
-    /// The state that each network in the picture shows.
-    pub networks: Vec<crate::DrawnNetwork>,
     /// The areas that the author's names will take. Later labels and tokens avoid them.
     pub reserved: Vec<Rect>,
-    /// The values and the scales from before the reader's last change, while a diagram draws.
-    pub ghosts: crate::Ghosts,
     /// The start and end of the time axis drawn last, in microseconds, if the scene has one.
     pub time_axis: Option<(u64, u64)>,
     /// The area of each event time in microseconds, in order, if the picture is not to scale.

@@ -21,17 +21,16 @@ pub mod id_marks;
 mod item;
 pub mod label;
 pub mod layout;
-mod legibility;
 pub mod metrics;
 pub mod number;
 mod panes;
+mod playback;
 mod rewording;
 mod shape;
 pub mod space_time;
 pub mod target;
 pub mod tokens;
 mod typography;
-mod validate;
 
 pub use beat::Beat;
 pub use builder::{HAIRLINE, PathBuilder, TEXT, TextStyle};
@@ -43,10 +42,17 @@ pub use geometry::sin_cos;
 pub use ghosts::Ghosts;
 pub use hit::{REACH_MOUSE, REACH_TOUCH};
 pub use item::{
-    Anchor, Color, Dash, Font, Glide, Hit, Item, Path, Point, Rect, Scene, Segment, SeriesId,
-    Shape, Style,
+    Anchor, Color, Dash, Font, Hit, Item, Path, Point, Rect, Scene, Segment, SeriesId, Shape, Style,
 };
 pub use panes::PlacedPane;
+pub use playback::{Glide, Playback};
 pub use shape::Pose;
 pub use target::{Address, LegendTarget, Target};
 pub use typography::Typography;
+
+// A dev-dependency would check the `Scene` of a second build of this crate, which is another type.
+#[cfg(test)]
+extern crate self as scene;
+#[cfg(test)]
+#[path = "../../../../tests/scene-checks/src/validate.rs"]
+mod validate;

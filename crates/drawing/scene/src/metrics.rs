@@ -6,7 +6,7 @@
 //! A character's *advance* is its width in a line of text, in thousandths of the font's size.
 
 use crate::id_marks::MARKS;
-use crate::item::Font;
+use crate::item::{Anchor, Font, Point, Rect};
 use std::cell::Cell;
 
 thread_local! {
@@ -249,6 +249,20 @@ pub fn wrap(text: &str, font: Font, max: f32) -> Vec<String> {
         }
     }
     lines
+}
+
+/// Returns the bounding box of a text, from the baseline to the height of capitals. It excludes
+/// descenders.
+#[must_use]
+pub fn text_box(at: Point, text: &str, font: Font, anchor: Anchor) -> Rect {
+    let width = text_width(text, font);
+    let x = match anchor {
+        Anchor::Start => at.x,
+        Anchor::Middle => at.x - width / 2.0,
+        Anchor::End => at.x - width,
+    };
+    let height = 2.0 * font.baseline_offset();
+    Rect::new(x, at.y - height, width, height)
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@
 //! *pill* is a box with round ends behind a text. It is the item just before that text.
 
 use crate::item::{Anchor, Item, Rect, Scene};
-use crate::validate::text_box;
+use crate::metrics::text_box;
 
 /// The smallest font size to which a replaced text shrinks, in pixels.
 const SIZE_MIN: f32 = 11.0;

@@ -308,6 +308,7 @@ mod tests {
     use super::*;
     use crate::sweep::{Column, Outcomes, ResultOptions, SweepRequest, WorstCriterion, run};
     use scene::Hit;
+    use scene_checks::Validate;
 
     fn run_sweep(link: &str, vary: &[&str]) -> (Plan, Outcomes) {
         run_sweep_with_seeds(4, link, vary)

@@ -5,6 +5,7 @@ use figure::sketch::{Log, Sketch};
 use figure::{Figure, Frame};
 use params::Link;
 use scene::{Item, Scene};
+use scene_checks::Legibility;
 
 const WRITE: &str = "cap?mode=cp&n=3; A times out; Alice writes tea at A; wait 200ms";
 const LONG: &str = "cap?mode=cp&n=3; A times out; Alice writes 1 at A; Alice writes 2 at A; \

@@ -4,6 +4,7 @@ use crate::labels::labels;
 use crate::{met, replay};
 use figure::Frame;
 use scene::Scene;
+use scene_checks::Legibility;
 
 /// Returns the texts of the panel after some writes.
 fn panel(first_lines: &str, writes: u8, width: f32) -> Vec<String> {

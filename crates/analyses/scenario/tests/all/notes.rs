@@ -8,6 +8,7 @@ use figure::{Action, Figure};
 use machine::Time;
 use params::Link;
 use scene::{Color, Item, Point, Rect, Scene};
+use scene_checks::{Legibility, Validate};
 
 const STALE: &str = "cap?nodes=2&r=1&w=1&stored=on&detail=brief; hold messages from A to B; \
     Alice writes 2 at A; Bob reads at B; expect Bob reads 1; release";

@@ -4,6 +4,7 @@ use crate::{challenge, start};
 use challenge_format::{Challenge, Faults, Partitions};
 use content::challenges::CHALLENGES;
 use scene::Item;
+use scene_checks::{Legibility, Validate};
 use script_adversary::{Attack, Replay, Report, RunKind, RunReport, ScriptLink, Status};
 
 const SIZES: [(f32, f32); 2] = [(640.0, 300.0), (340.0, 260.0)];

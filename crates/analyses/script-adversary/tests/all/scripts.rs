@@ -2,6 +2,7 @@
 
 use crate::attack;
 use proptest::prelude::*;
+use scene_checks::Validate;
 use script_adversary::{Attack, ScriptError, Status};
 
 /// Returns the error of a script whose second line is the body of `on_read`.

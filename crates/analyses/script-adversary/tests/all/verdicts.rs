@@ -3,6 +3,7 @@
 use crate::{attack, challenge, start};
 use challenge_format::Goal;
 use content::challenges::CHALLENGES;
+use scene_checks::{Legibility, Validate};
 use script_adversary::{Attack, Replay, ScriptLink, Status};
 
 fn solution(challenge: &str) -> &'static str {

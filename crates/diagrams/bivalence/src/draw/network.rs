@@ -142,7 +142,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
             _ => Side::Left,
         };
         let body = Node { target: target.into(), name: &process, value, status, was_down: false }
-            .draw(scene, centres[node.index()], triangle.radius, side);
+            .draw(scene, centres[node.index()], triangle.radius, side, picture.play.beat);
         let label = tr!("State of {process}: {state}.", state = text::process_state(&summary));
         scene.add_hit(Hit::pointer_only(target, label, body));
     }

@@ -243,7 +243,7 @@ impl PathView<'_> {
         };
         let end = to.toward(from, size - self.size);
         self.draw_arrow(scene, vec![from, end], 1.0, style);
-        if is_current && self.picture.supposed_valency(scene) == Some(valency) {
+        if is_current && self.picture.supposed_valency() == Some(valency) {
             let style = Style::stroke(colour, 2.5).dashed();
             scene.circle(from.lerp(to, motion.choice), size + 3.0, style);
         }

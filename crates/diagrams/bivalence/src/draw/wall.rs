@@ -13,7 +13,7 @@ use crate::wall::{Brick, PaintedWall, Wall, WallKind, WallTarget, text};
 use figure::names::node::marked;
 use i18n::tr;
 use machine::NodeId;
-use scene::{Color, Hit, Rect, Scene, Shape, Style, TEXT, TextStyle};
+use scene::{Color, Glide, Hit, Rect, Scene, Shape, Style, TEXT, TextStyle};
 
 /// The heights of the title, of a run's number, and of the row of results.
 const TITLE: f32 = 20.0;
@@ -80,7 +80,7 @@ impl Grid {
 }
 
 /// Draws a wall in the middle of an area.
-pub fn draw(painted: &PaintedWall<'_>, area: Rect, scene: &mut Scene) {
+pub fn draw(painted: &PaintedWall<'_>, area: Rect, glide: Glide, scene: &mut Scene) {
     let (wall, area) = (painted.wall, area.inset(4.0, 2.0));
     if wall.kind == WallKind::Bricks {
         return draw_introduction(wall, area, scene);
@@ -129,7 +129,7 @@ pub fn draw(painted: &PaintedWall<'_>, area: Rect, scene: &mut Scene) {
     }
     scene.hits.extend(columns);
     if footer > 0.0 {
-        footer::draw(painted, frame.split_top(height - footer).1, is_wide, scene);
+        footer::draw(painted, frame.split_top(height - footer).1, is_wide, glide, scene);
     }
 }
 

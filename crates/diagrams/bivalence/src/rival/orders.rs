@@ -13,7 +13,7 @@ use figure::{Headline, MenuItem, Metric, TextAlternative, Tone, Verdict, Verdict
 use i18n::tr;
 use machine::{NodeId, Time};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Rect, Scene, TEXT, Target, TextStyle};
+use scene::{Color, Glide, Rect, Scene, TEXT, Target, TextStyle};
 
 /// The largest size of the picture.
 const WIDTH_MAX: f32 = 540.0;
@@ -47,7 +47,7 @@ impl Orders {
 }
 
 impl Puzzle for Orders {
-    fn draw(&self, area: Rect, scene: &mut Scene) {
+    fn draw(&self, area: Rect, _: Glide, scene: &mut Scene) {
         let area = area.centered((area.w - 6.0).min(WIDTH_MAX), area.h.min(HEIGHT_MAX));
         let (line, inbox) = (Fixed(24.0), Share(1.0));
         let spans = [line, line, inbox, Fixed(34.0), inbox, inbox, Fixed(34.0)];

@@ -9,6 +9,7 @@ use figure::{Entry, Figure, MenuLevel};
 use machine::Time;
 use params::{Kind, Link};
 use scene::{Scene, Target};
+use scene_checks::Validate;
 
 const FRAME: Frame = Frame { width: 915.0, height: 480.0, view: 0, zoom: 1.0 };
 

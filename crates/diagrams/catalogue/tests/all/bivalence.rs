@@ -8,6 +8,7 @@ use figure::{Action, Entry, Report, VerdictStatus};
 use machine::Time;
 use params::Link;
 use scene::{Item, Target};
+use scene_checks::Validate;
 
 /// Returns the log lines of the deliveries since the last call, without those of verdict changes.
 fn deliveries(figure: &mut Figure) -> Vec<String> {

@@ -4,7 +4,8 @@ use crate::first_screen::{SIZES, draw, main_texts};
 use crate::helpers::{intervene, open};
 use figure::{Figure, Frame};
 use machine::Time;
-use scene::{Glide, Point, Scene};
+use scene::{Glide, Playback, Point, Scene};
+use scene_checks::Validate;
 
 fn at(keys: &str, ms: u64) -> Figure {
     let mut figure = open(&format!("bivalence?{keys}"));
@@ -80,9 +81,14 @@ fn the_last_lap_keeps_the_targets_of_its_states_and_deliveries() {
 fn a_glide_performs_a_single_step_but_does_not_repeat_one_that_was_played() {
     let mut figure = at("", 0);
     let mut picture = |ms, steps: f32| {
-        let mut scene = Scene { glide: Glide { steps, change: 0.0 }, ..Scene::default() };
+        let play = Playback { glide: Glide { steps, change: 0.0 }, ..Playback::PAUSED };
+        let mut scene = Scene::default();
         figure.seek(Time::ms(ms));
-        figure.draw(Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 }, &mut scene);
+        figure.draw_with(
+            Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 },
+            play,
+            &mut scene,
+        );
         assert_eq!(scene.validate(), Ok(()));
         scene.items
     };

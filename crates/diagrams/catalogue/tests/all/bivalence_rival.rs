@@ -6,6 +6,7 @@ use crate::helpers::{amount, run, status};
 use figure::{Figure, VerdictStatus};
 use machine::Time;
 use scene::{Item, Scene, Target};
+use scene_checks::{Legibility, Validate};
 
 /// The size of the picture on the diagram's own page.
 const PAGE: (f32, f32) = (1100.0, 560.0);

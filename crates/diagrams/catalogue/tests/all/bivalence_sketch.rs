@@ -7,6 +7,7 @@ use figure::knowledge::{Incomparable, InputKind};
 use figure::sketch::{Ending, Fill, Sketch};
 use machine::Time;
 use scene::{Item, Target};
+use scene_checks::{Legibility, Validate};
 
 const M_FIRST: &str = "order=CA,AB,BC,CA,start,AC:m,BC:k:late,C:silent,rest";
 const K_FIRST: &str = "order=CA,AB,BC,CA,start,BC:k,AC:m:late,C:silent,rest";

@@ -3,6 +3,7 @@
 use crate::helpers::{amount, finish, run, status};
 use figure::{Figure, Frame, Tone, VerdictStatus};
 use scene::{Item, Scene, Target};
+use scene_checks::{Legibility, Validate};
 
 const NODES: [&str; 3] = ["A", "B", "C"];
 

@@ -10,6 +10,7 @@ use params::Link;
 use proptest::prelude::*;
 use sampling::scaled;
 use scene::{Point, Rect, Scene, Target};
+use scene_checks::Validate;
 
 fn entry() -> &'static Entry {
     ENTRIES.iter().find(|entry| entry.id == "cap").expect("the diagram")

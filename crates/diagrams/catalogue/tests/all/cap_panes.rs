@@ -8,6 +8,7 @@ use crate::lessons;
 use figure::Figure;
 use machine::Time;
 use scene::{Item, Rect, Scene};
+use scene_checks::Legibility;
 
 const DESKTOP: (f32, f32) = (866.0, 460.0);
 const PHONE: (f32, f32) = (358.0, 300.0);

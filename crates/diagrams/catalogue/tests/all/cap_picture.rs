@@ -5,6 +5,7 @@ use crate::lessons;
 use figure::{Action, Figure, Frame};
 use machine::Time;
 use scene::{Color, Item, Point, Rect, Scene, Style};
+use scene_checks::{Legibility, Validate};
 
 fn open_at(link: &str, at: Time) -> Figure {
     let mut figure = open(link);

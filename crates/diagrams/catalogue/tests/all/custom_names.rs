@@ -7,6 +7,7 @@ use figure::{Figure, Frame};
 use machine::Time;
 use params::Link;
 use scene::{Item, Scene};
+use scene_checks::Legibility;
 
 const NAMES: &str = "A:Oslo,B:Paris,C:Singapore,D:Lima,E:Kyiv,p1:Oslo,c1:Alice,c2:Bob,x:balance";
 

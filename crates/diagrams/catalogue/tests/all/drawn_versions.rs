@@ -4,6 +4,7 @@
 use crate::helpers::{finish, intervene, run};
 use figure::{Figure, Frame};
 use scene::{Item, Scene};
+use scene_checks::{Legibility, Validate};
 
 /// Returns the texts of a legible view at the end of the run.
 fn texts(figure: &mut Figure, view: &str, width: f32) -> String {

@@ -6,6 +6,7 @@ use crate::lessons;
 use crate::slider_helpers::{adjusted, apply_cure, means};
 use figure::{Figure, Frame};
 use scene::{Item, Point, Scene};
+use scene_checks::{Legibility, Validate};
 
 fn assert_near(found: f64, expected: f64, tolerance: f64, context: &str) {
     assert!((found / expected - 1.0).abs() <= tolerance, "{context}: {found}, not {expected}");

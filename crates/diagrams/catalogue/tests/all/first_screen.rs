@@ -4,7 +4,8 @@ use crate::helpers::{amount, assert_none, finish, open, selected, visible_contro
 use crate::lessons;
 use figure::{Figure, Frame, Headline, PaneTab, Tone};
 use params::{Kind, Link, Spec};
-use scene::Scene;
+use scene::{DrawnNetwork, Scene};
+use scene_checks::{Legibility, Validate};
 
 /// The picture's size in a page 1280 pixels wide, in a 700-pixel column, and in a 360-pixel column.
 pub const SIZES: [(f32, f32); 3] = [(902.0, 460.0), (698.0, 360.0), (358.0, 330.0)];
@@ -27,11 +28,30 @@ pub fn draw(figure: &mut Figure, view: usize, (width, height): (f32, f32)) -> Sc
 }
 
 /// Draws a view once for each tab of its panes, or else once. The open tab stays open.
-pub fn draw_tabs(
+pub fn draw_tabs(figure: &mut Figure, view: usize, size: (f32, f32)) -> Vec<Scene> {
+    in_each_tab(figure, view, size, draw)
+}
+
+/// Returns the networks that a view shows.
+pub fn networks(
+    figure: &mut Figure,
+    view: usize,
+    (width, height): (f32, f32),
+) -> Vec<DrawnNetwork> {
+    figure.drawn_networks(Frame { width, height, view, zoom: 1.0 })
+}
+
+/// Returns the networks in all tabs of the main picture.
+pub fn networks_in_tabs(figure: &mut Figure, size: (f32, f32)) -> Vec<DrawnNetwork> {
+    in_each_tab(figure, 0, size, networks).concat()
+}
+
+fn in_each_tab<T>(
     figure: &mut Figure,
     view: usize,
     size @ (width, height): (f32, f32),
-) -> Vec<Scene> {
+    draw: fn(&mut Figure, usize, (f32, f32)) -> T,
+) -> Vec<T> {
     let tabs = figure.pane_tabs(Frame { width, height, view, zoom: 1.0 });
     let Some(open) = tabs.iter().find(|tab| tab.is_open) else {
         return vec![draw(figure, view, size)];

@@ -14,6 +14,7 @@ use machine::Time;
 use params::Link;
 use sampling::seeds;
 use scene::{Scene, Target};
+use scene_checks::{Legibility, Validate};
 
 /// The link keys of the five properties that no protocol can have together.
 const PROPERTIES: [&str; 5] = ["async", "crash", "det", "safe", "live"];

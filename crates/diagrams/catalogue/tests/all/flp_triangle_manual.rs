@@ -8,6 +8,7 @@ use figure::sketch::{Fill, Sketch};
 use figure::{Figure, RunTarget, TraceEvent, TraceKind, VerdictStatus};
 use machine::Time;
 use scene::id_marks::unmark;
+use scene_checks::Legibility;
 use sim::Rng;
 use std::collections::BTreeSet;
 

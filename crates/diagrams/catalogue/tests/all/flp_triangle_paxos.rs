@@ -5,6 +5,7 @@ use crate::flp_triangle_causes::messages;
 use crate::helpers::{run, status};
 use figure::{Figure, TraceEvent, TraceKind, VerdictStatus};
 use machine::Time;
+use scene_checks::Legibility;
 
 fn trace(figure: &Figure) -> Vec<TraceEvent> {
     let mut events = Vec::new();

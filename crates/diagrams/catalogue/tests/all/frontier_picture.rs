@@ -7,7 +7,7 @@ use crate::resting::label_problems;
 use figure::{Figure, Frame};
 use machine::Time;
 use scene::metrics::text_width;
-use scene::{Color, Item, Point, Rect, Scene, Target};
+use scene::{Color, Item, Playback, Point, Rect, Scene, Target};
 
 fn start() -> Figure {
     let mut figure = opening("frontier");
@@ -96,11 +96,12 @@ fn a_lost_read_stays_marked_at_the_result() {
 #[test]
 fn a_frame_of_a_playback_equals_the_paused_picture() {
     let mut figure = start();
-    let mut frames = Scene { is_playing: true, ..Scene::default() };
+    let play = Playback { is_playing: true, ..Playback::PAUSED };
+    let mut frames = Scene::default();
     for (ms, (width, height)) in [(20, SIZES[0]), (60, SIZES[0]), (100, SIZES[2])] {
         figure.seek(figure.episode_start() + Time::ms(ms));
         for _ in 0..2 {
-            figure.draw(Frame { width, height, view: 0, zoom: 1.0 }, &mut frames);
+            figure.draw_with(Frame { width, height, view: 0, zoom: 1.0 }, play, &mut frames);
         }
         let paused = draw(&mut figure, 0, (width, height));
         assert!(frames.items == paused.items && frames.hits == paused.hits, "{ms} ms");

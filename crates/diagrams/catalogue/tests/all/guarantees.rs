@@ -10,6 +10,7 @@ use params::{Link, Parameters};
 use proptest::prelude::*;
 use sampling::{all_seeds, seeds};
 use scene::{Item, Scene, Target};
+use scene_checks::{Legibility, Validate};
 use sim::Rng;
 
 fn finish(figure: &mut Figure) {

@@ -231,7 +231,7 @@ fn both_runs_and_their_messages_are_drawn_at_every_size_before_any_auxiliary_wor
             let hits = tabs.iter().flat_map(|scene| &scene.hits);
             let mut messages = hits.filter(|it| it.target.as_str().starts_with(prefix));
             assert!(
-                messages.any(|it| tabs[0].beat.key_messages.contains(&it.target)),
+                messages.any(|it| figure.beat(false).key_messages.contains(&it.target)),
                 "{prefix} at {size:?}"
             );
         }

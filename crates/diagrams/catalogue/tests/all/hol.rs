@@ -7,6 +7,7 @@ use crate::slider_helpers::{means, sampled_run};
 use figure::{Frame, Tone};
 use machine::Time;
 use scene::{Item, Point, Scene};
+use scene_checks::Validate;
 
 #[test]
 fn the_curves_show_the_mean_delays_of_the_figure() {

@@ -3,7 +3,7 @@
 //! The network's painter records the time, the values and the crashes that it draws. These tests
 //! compare that record with the sketch, which comes from a separate simulation of the same run.
 
-use crate::first_screen::{PAGE_SIZES, draw_tabs};
+use crate::first_screen::{PAGE_SIZES, draw_tabs, networks_in_tabs};
 use crate::helpers::{assert_none, opening, selected, visible_controls};
 use figure::curves::grid;
 use figure::export::TraceKind;
@@ -66,7 +66,7 @@ fn the_pages_with_a_timed_network_have_the_sliders_for_faults_and_delays() {
 
 /// Returns the networks in all panes and tabs of the main picture, at the playhead.
 fn networks(figure: &mut Figure) -> Vec<DrawnNetwork> {
-    scenes(figure).into_iter().flat_map(|scene| scene.networks).collect()
+    PAGE_SIZES.into_iter().flat_map(|size| networks_in_tabs(figure, size)).collect()
 }
 
 fn scenes(figure: &mut Figure) -> Vec<Scene> {
@@ -240,13 +240,16 @@ fn after_any_move_a_network_shows_the_values_and_crashes_of_its_time() {
     assert_none(&all);
 }
 
-/// Returns true if a picture has the painter's mark of the fault with this link code.
-fn has_mark(scene: &Scene, code: &str) -> bool {
+/// Returns true if the pictures have the painter's mark of the fault with this link code.
+fn has_mark(scenes: &[Scene], networks: &[DrawnNetwork], code: &str) -> bool {
     let is_purple_arrow = |item: &Item| matches!(item, Item::Mark { shape: Shape::Arrow, style, .. } if style.fill == Some(Color::Purple));
     match code {
-        "oAB" => scene.items.iter().any(is_purple_arrow),
-        "xA" => scene.networks.iter().flat_map(|it| &it.nodes).any(|it| it.is_crashed),
-        _ => scene.hits.iter().any(|hit| hit.target.as_str() == "cut" || hit.symbol == "cut"),
+        "oAB" => scenes.iter().flat_map(|it| &it.items).any(is_purple_arrow),
+        "xA" => networks.iter().flat_map(|it| &it.nodes).any(|it| it.is_crashed),
+        _ => scenes
+            .iter()
+            .flat_map(|it| &it.hits)
+            .any(|hit| hit.target.as_str() == "cut" || hit.symbol == "cut"),
     }
 }
 
@@ -265,14 +268,15 @@ fn every_stage_with_the_nodes_a_and_b_marks_their_faults_alike() {
         let has_pair = |it: &DrawnNetwork| {
             !it.is_recording && it.nodes.iter().filter(|node| node.index < 2).count() == 2
         };
-        let scenes = [at.min(Time::ms(300)), at].map(|at| {
+        let (mut pictures, mut drawn) = (Vec::new(), Vec::new());
+        for at in [at.min(Time::ms(300)), at] {
             figure.seek(at);
-            scenes(&mut figure)
-        });
-        let scenes = Vec::from_iter(scenes.into_iter().flatten());
-        if is_accepted && scenes.iter().flat_map(|it| &it.networks).any(has_pair) {
+            pictures.extend(scenes(&mut figure));
+            drawn.extend(networks(&mut figure));
+        }
+        if is_accepted && drawn.iter().any(has_pair) {
             count += 1;
-            let is_marked = scenes.iter().any(|scene| has_mark(scene, code));
+            let is_marked = has_mark(&pictures, &drawn, code);
             problems.extend((!is_marked).then(|| format!("{}: {code}", entry.id)));
         }
     }

@@ -8,7 +8,8 @@ use figure::image::{PrintOptions, print_scene};
 use figure::{Action, Frame};
 use machine::Time;
 use params::Link;
-use scene::{Glide, Item, Scene, Target};
+use scene::{Glide, Item, Playback, Scene, Target};
+use scene_checks::{Legibility, Validate};
 
 struct Page(Figure);
 
@@ -339,8 +340,13 @@ fn a_phone_shows_the_limit_that_a_change_has_switched() {
 #[test]
 fn a_change_fades_from_the_boxes_of_the_earlier_assumptions() {
     let boxes = |page: &mut Page, change: f32| {
-        let mut scene = Scene { glide: Glide { steps: 0.0, change }, ..Scene::default() };
-        page.0.draw(Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 }, &mut scene);
+        let play = Playback { glide: Glide { steps: 0.0, change }, ..Playback::PAUSED };
+        let mut scene = Scene::default();
+        page.0.draw_with(
+            Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 },
+            play,
+            &mut scene,
+        );
         // The stage shows the new run at once.
         scene.items.retain(|item| matches!(item, Item::Rect { rect, .. } if rect.x < 400.0));
         scene.items

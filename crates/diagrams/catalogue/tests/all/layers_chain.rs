@@ -4,6 +4,7 @@ use crate::consensus_sketches::sketch;
 use crate::helpers::{run, violated};
 use figure::Frame;
 use scene::{Item, Scene};
+use scene_checks::Legibility;
 
 #[test]
 fn neighbours_in_the_chain_look_the_same_to_a_survivor() {

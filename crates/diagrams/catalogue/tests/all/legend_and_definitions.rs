@@ -8,6 +8,7 @@ use figure::{Entry, Figure};
 use machine::Time;
 use params::Link;
 use scene::{Item, Point, Rect, Scene, Shape};
+use scene_checks::Validate;
 use std::collections::BTreeSet;
 
 /// The largest distance between a mark and the hit region that labels it, in pixels.

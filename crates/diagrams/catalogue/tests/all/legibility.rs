@@ -9,6 +9,7 @@ use figure::image::{PrintOptions, print_scene};
 use figure::{Entry, Figure};
 use scene::metrics::with_wider_text;
 use scene::{Item, Scene, Unfitted};
+use scene_checks::Legibility;
 use std::collections::BTreeSet;
 
 /// The size of a picture that is embedded in a 360-pixel column. It is higher than a phone page's.

@@ -1,11 +1,12 @@
 //! The panes of `modes`: the stage of its start, the timeline, and the state machine.
 
 use crate::agreeing_texts::{after_change, picture};
-use crate::first_screen::{PAGE_SIZES, draw};
+use crate::first_screen::{PAGE_SIZES, draw, networks};
 use crate::helpers::{amount, opening, run, violated};
 use crate::lessons;
 use machine::Time;
 use scene::{Item, Point, Rect, Scene};
+use scene_checks::Legibility;
 
 /// Draws the start with further keys at a time in milliseconds.
 fn start(keys: &str, ms: u64, size: (f32, f32)) -> Scene {
@@ -47,7 +48,8 @@ fn with_ap_the_cut_off_replica_keeps_its_value_and_answers_with_it() {
     let mut figure = after_change("modes", "mode", "ap");
     figure.seek(Time::ms(1_700));
     let scene = draw(&mut figure, 0, PAGE_SIZES[0]);
-    let values: Vec<_> = scene.networks[0]
+    let networks = networks(&mut figure, 0, PAGE_SIZES[0]);
+    let values: Vec<_> = networks[0]
         .nodes
         .iter()
         .map(|it| it.value.trim_matches(|it: char| !it.is_ascii()))

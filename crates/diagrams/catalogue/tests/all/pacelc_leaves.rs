@@ -1,12 +1,12 @@
 //! Each leaf of `pacelc` performs the same write and the same read with its own store.
 
 use crate::agreeing_texts::{after_change, picture};
-use crate::first_screen::{SIZES, draw, main_texts};
+use crate::first_screen::{SIZES, draw, main_texts, networks};
 use crate::helpers::{former_start, opening, run};
 use crate::pacelc_results::steady_after;
 use figure::{Action, Figure, Frame};
 use machine::Time;
-use scene::{Item, Scene};
+use scene::{Item, Playback, Scene};
 
 /// Returns the clients' outcomes, from the left leaf to the right.
 fn outcomes(figure: &mut Figure) -> String {
@@ -54,7 +54,7 @@ fn at_the_start_every_leaf_stores_1_and_writes_2() {
 
 /// Returns the values of each leaf's replicas.
 fn values(figure: &mut Figure) -> Vec<String> {
-    let networks = draw(figure, 0, SIZES[0]).networks.into_iter();
+    let networks = networks(figure, 0, SIZES[0]).into_iter();
     let digits = |node: scene::DrawnNode| node.value.replace(|c: char| !c.is_ascii_digit(), "");
     networks.map(|it| it.nodes.into_iter().map(digits).collect()).collect()
 }
@@ -62,7 +62,7 @@ fn values(figure: &mut Figure) -> Vec<String> {
 #[test]
 fn only_the_chosen_leaf_of_the_partition_shows_the_main_run_of_the_start() {
     let main_runs = |mut figure: Figure| -> Vec<bool> {
-        draw(&mut figure, 0, SIZES[0]).networks.iter().map(|it| it.is_main_run).collect()
+        networks(&mut figure, 0, SIZES[0]).iter().map(|it| it.is_main_run).collect()
     };
     assert_eq!(main_runs(opening("pacelc")), [false, true, false, false]);
     assert_eq!(main_runs(after_change("pacelc", "part", "none")), [false, true, false, true]);
@@ -132,7 +132,7 @@ fn a_resting_leaf_shows_a_readers_crash() {
     figure.apply_action(&Action::Intervene("xB".to_owned())).expect("a crash");
     while figure.work(10_000) {}
     figure.seek(figure.now() + Time::ms(10));
-    let networks = draw(&mut figure, 0, SIZES[0]).networks;
+    let networks = networks(&mut figure, 0, SIZES[0]);
     assert!(networks.iter().all(|it| it.nodes[1].is_crashed), "{networks:?}");
 }
 
@@ -163,9 +163,14 @@ fn playback_shows_the_latency_bars_only_after_the_read_has_returned() {
     let mut figure = former_start("pacelc");
     let result = figure.narration().cues.iter().find(|cue| cue.is_outcome).expect("a read").at;
     let shown = [result - Time::us(1), result].map(|at| {
-        let mut scene = Scene { is_playing: true, ..Scene::default() };
+        let play = Playback { is_playing: true, ..Playback::PAUSED };
+        let mut scene = Scene::default();
         figure.seek(at);
-        figure.draw(Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 }, &mut scene);
+        figure.draw_with(
+            Frame { width: 902.0, height: 460.0, view: 0, zoom: 1.0 },
+            play,
+            &mut scene,
+        );
         scene
             .items
             .iter()
@@ -289,7 +294,7 @@ fn every_narrated_crash_and_restart_is_drawn_at_its_time() {
         cues.retain(|it| matches!(it.kind, figure::CueKind::Crash | figure::CueKind::Restart));
         for cue in cues {
             figure.seek(cue.at);
-            let networks = draw(&mut figure, 0, SIZES[0]).networks;
+            let networks = networks(&mut figure, 0, SIZES[0]);
             let is_drawn = networks.iter().any(|it| it.is_main_run && it.at == cue.at.as_us());
             assert!(is_drawn, "{} at {}", cue.text, cue.at);
             count += 1;

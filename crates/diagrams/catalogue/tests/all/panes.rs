@@ -13,6 +13,7 @@ use figure::{Entry, Figure, Pane};
 use machine::Time;
 use params::Link;
 use scene::{Scene, Unfitted};
+use scene_checks::{Legibility, Validate};
 
 /// The smallest font size, in pixels.
 const TEXT_MIN: f32 = 13.0;

@@ -382,7 +382,7 @@ fn partly_stored_start() -> Figure {
 fn a_filled_register_starts_with_the_first_value_on_every_replica() {
     let values = |mut figure: Figure| {
         figure.seek(machine::Time::ms(390));
-        let network = main_picture(&mut figure).networks.remove(0);
+        let network = crate::first_screen::networks(&mut figure, 0, (902.0, 460.0)).remove(0);
         Vec::from_iter(network.nodes.into_iter().map(|it| it.value))
             .join(" ")
             .replace(['\u{2063}', '\u{2064}'], "")

@@ -10,6 +10,7 @@ use proptest::prelude::Rng;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use sampling::scaled;
 use scene::{Scene, Target};
+use scene_checks::Validate;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 /// The number of sequences for each diagram, with all seeds.

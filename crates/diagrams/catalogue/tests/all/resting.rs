@@ -7,6 +7,7 @@ use figure::Figure;
 use figure::image::{PrintOptions, print_scene};
 use sampling::cases;
 use scene::{Item, Scene, Unfitted};
+use scene_checks::Legibility;
 
 /// Returns the labels of the main picture that are covered or missing, at every size.
 pub fn label_problems(figure: &mut Figure) -> Vec<String> {

@@ -3,6 +3,7 @@
 use crate::first_screen::draw;
 use crate::helpers::run;
 use scene::{Item, Point, Scene, Shape};
+use scene_checks::Legibility;
 
 const COMMIT: &str = "layers?show=commit&participants=2; A starts the transaction";
 const PAXOS: &str = "flp-triangle?protocol=paxos&n=3; A proposes X";

@@ -6,6 +6,7 @@ use crate::random_runs::example_links;
 use figure::{Figure, second_link};
 use machine::Time;
 use scene::{Color, Dash, Item, Point, Rect, Scene, Shape};
+use scene_checks::{Legibility, Validate};
 
 const STORE: &str = "cap?n=3&stored=on&pace=manual&part=none&jitter=0&r=1&w=1&sync=0&repair=off";
 

@@ -5,6 +5,7 @@ use crate::helpers::{assert_none, finish, intervene, open, run};
 use figure::{Figure, second_link};
 use machine::Time;
 use scene::{Item, Scene, Unfitted};
+use scene_checks::Legibility;
 
 const STORE: &str = "cap?nodes=2&stored=on&clients=2&pace=manual&part=none&jitter=0&r=1&sync=0&w=1";
 

@@ -8,6 +8,7 @@ use figure::curves::Curves;
 use figure::{Cue, Figure, RunTarget, ValueRole};
 use scene::metrics::text_width;
 use scene::{Anchor, Color, Item, Point, Rect, Scene, Style};
+use scene_checks::{Legibility, Validate};
 use std::collections::BTreeSet;
 
 /// The picture's size on a desktop and on a phone.

@@ -12,7 +12,7 @@ use machine::{NodeId, Time};
 use protocols::detector::attestation::SUBJECT;
 use scene::label::try_fit;
 use scene::metrics::text_width;
-use scene::{Color, Hit, Point, Rect, Scene};
+use scene::{Beat, Color, Hit, Playback, Point, Rect, Scene};
 
 /// The position of each node as shares of the width and the height, and the side of its name.
 type Layout = &'static [(f32, f32, Side)];
@@ -46,7 +46,13 @@ struct Network<'a> {
 }
 
 /// Draws the network at a time of the playhead.
-pub fn draw(measured_run: MeasuredRun<'_>, playhead: Time, area: Rect, scene: &mut Scene) {
+pub fn draw(
+    measured_run: MeasuredRun<'_>,
+    playhead: Time,
+    area: Rect,
+    play: Playback<'_>,
+    scene: &mut Scene,
+) {
     let run = measured_run.run;
     let (client, area) = area.split_left((area.w * 0.21).min(112.0));
     let (layout, radius, margin) = match run.nodes.len() {
@@ -69,14 +75,15 @@ pub fn draw(measured_run: MeasuredRun<'_>, playhead: Time, area: Rect, scene: &m
         links: [&run.links[..], &[(CLIENT, SUBJECT)]].concat(),
         is_blocked: &|_, _| false,
         changed_at: Time::ZERO,
-        messages: if is_trial { network.trial_losses() } else { network.flights(scene) },
+        messages: if is_trial { network.trial_losses() } else { network.flights(play.beat) },
         token: &|id| network.token(id, is_trial),
         names_partition: false,
         is_main_run: true,
+        play,
     };
     let earlier_hits = std::mem::take(&mut scene.hits);
     painted.draw(scene, &mut |scene| run.nodes.iter().for_each(|it| network.annotate(scene, *it)));
-    scene.networks.last_mut().into_iter().for_each(|it| it.is_recording = true);
+    play.amend_record(|it| it.is_recording = true);
     // The measurement is not the link's run, so its messages have their own targets, and its links none.
     scene.hits.retain(|hit| !matches!(hit.target.decode(), Some(RunTarget::Link(_))));
     for hit in &mut scene.hits {
@@ -179,11 +186,11 @@ impl Network<'_> {
     }
 
     /// Returns the messages in flight. Only those of the caption have tokens.
-    fn flights(&self, scene: &Scene) -> Vec<Transit> {
+    fn flights(&self, beat: &Beat) -> Vec<Transit> {
         let run = self.measured_run.run;
         let sent = run.flights.iter().take_while(|it| it.sent <= self.now && self.now < run.end);
         let transit = |it: &Flight| {
-            let is_key = scene.beat.key_messages.contains(&CostTarget::Message(it.id).into());
+            let is_key = beat.is_key(CostTarget::Message(it.id));
             let role = if is_key { Role::Followed } else { Role::Routine };
             let (id, ends) = (it.id, (it.from, it.to));
             Transit { id, ends, sent: it.sent, ended: it.due, loss: None, role, symbol: "" }

@@ -109,7 +109,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
         timeline.draw_renewals(scene, lease);
     }
     timeline.draw_losses(scene, &report);
-    scene.networks.push(DrawnNetwork::new(now.as_us(), timeline.nodes));
+    picture.context.play.record(|all| all.push(DrawnNetwork::new(now.as_us(), timeline.nodes)));
 }
 
 /// Returns the replicas that have a lane, in the order of their first leases, and the share of a

@@ -167,7 +167,8 @@ fn draw_process(
     let body = Rect::around(layout.centre(node), layout.radius, layout.radius);
     cast::node_body(scene, body, &process.value, status);
     // The other sides belong to the messages.
-    if !process.draw_name(scene, body, &[Side::Below], &|rect| rect.center().y < layout.roles.y) {
+    let has_room = |rect: Rect| rect.center().y < layout.roles.y;
+    if !process.draw_name(scene, body, &[Side::Below], picture.play.beat, &has_room) {
         scene.report_dropped(&[name]);
     }
     let description = text::narrator(picture.params, picture.run).describe_process(node);

@@ -17,7 +17,7 @@ use figure::RunTarget;
 use i18n::tr;
 use protocols::consensus::ben_or::round_and_phase;
 use scene::label::{extent, is_free, try_fit};
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
+use scene::{Beat, Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use sim::LossReason;
 
 /// The share of a link at which a message is held back.
@@ -86,27 +86,23 @@ pub fn draw(picture: &Picture<'_>, ring: &Ring, scene: &mut Scene) {
     let mut flights: Vec<_> = flights.filter(|it| !Protocol::is_heartbeat(&it.msg)).collect();
     // The first tokens keep their places, and later ones avoid them.
     machine::sort_by_key(&mut flights, |it| (!picture.is_held(it.due - it.sent), it.id.0));
-    let is_key = |it: &Flight, scene: &Scene| {
-        scene.beat.key_messages.contains(&RunTarget::Message(it.id.0).into())
-    };
+    let is_key = |it: &Flight| picture.play.beat.is_key(RunTarget::Message(it.id.0));
     // Between two key messages, the other messages distract from nothing, except for the
     // retries of Paxos, which would fill the picture.
     let has_gst = report.witness() == Witness::AfterGst;
-    if !has_gst && !flights.iter().any(|it| is_key(it, scene)) {
-        scene.beat.key_messages.clear();
-    }
+    let fades_others = has_gst || flights.iter().any(|it| is_key(it));
+    let beat = if fades_others { picture.play.beat } else { Beat::NONE };
     let (mut objects, mut notes) = (Vec::new(), Vec::new());
     for flight in flights {
         let (path, message) = (ring.path(flight, flight.loss), ring.message(flight));
         let (is_held, share) = (picture.is_held(flight.due - flight.sent), share(picture, flight));
         let receiver = picture.run.playhead().state(flight.to);
-        let is_followed =
-            receiver.is_some() && (is_key(flight, scene) || report.is_followed(flight));
+        let is_followed = receiver.is_some() && (is_key(flight) || report.is_followed(flight));
         let is_ignored = match (&flight.msg, receiver) {
             (Msg::BenOr(msg), Some(State::BenOr(it))) if it.decided.is_none() => {
                 round_and_phase(msg) < (it.round, it.phase)
             }
-            (Msg::Paxos(_), _) if is_key(flight, scene) => false,
+            (Msg::Paxos(_), _) if is_key(flight) => false,
             _ => decided.contains(flight.to),
         };
         let rect = if is_followed && is_held && flight.loss.is_none() {
@@ -115,9 +111,9 @@ pub fn draw(picture: &Picture<'_>, ring: &Ring, scene: &mut Scene) {
             notes.extend(barrier.map(|at| (tr!("delayed"), at)).or(late));
             rect
         } else if is_followed && !is_ignored {
-            let rect = message.draw(scene, path, share);
+            let rect = message.draw(scene, path, share, beat);
             let is_overdue = has_gst && picture.now() > flight.sent + picture.params.latency;
-            if is_overdue && notes.is_empty() && !scene.beat.is_faint(&message.target) {
+            if is_overdue && notes.is_empty() && !beat.is_faint(&message.target) {
                 notes.push((tr!("delayed"), rect.center()));
             }
             rect
@@ -155,7 +151,7 @@ fn draw_losses(
         });
         let is_recent = picture.now() < *at + if is_link_busy { latency / 4 } else { latency };
         let token = if *reason == LossReason::Random && (is_recent || is_over && note.is_none()) {
-            if note.is_none() || scene.beat.actors == [flight.from, flight.to].map(actor) {
+            if note.is_none() || picture.play.beat.actors == [flight.from, flight.to].map(actor) {
                 note = Some((tr!("message" => "lost"), path.1));
             }
             Some(message.value)

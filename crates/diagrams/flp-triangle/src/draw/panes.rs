@@ -82,5 +82,6 @@ fn draw_voters(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let end = picture.run.known_end().unwrap_or(params.length);
     let starts = rounds.all[1..].iter().map(|round| round.shown_from).filter(|it| *it < end);
     heading::draw_progress(bar, &starts.collect::<Vec<_>>(), [now, end], scene);
-    RoundPicture { rounds: &rounds, now, followed, late_color: Color::Red }.draw(field, scene);
+    RoundPicture { rounds: &rounds, now, followed, late_color: Color::Red, play: picture.play }
+        .draw(field, scene);
 }

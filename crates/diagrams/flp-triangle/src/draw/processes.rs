@@ -189,7 +189,8 @@ fn draw_process(picture: &Picture<'_>, ring: &Ring, node: NodeId, scene: &mut Sc
     let outside = if at.x > ring.centres[0].x + 1.0 { Side::Right } else { Side::Left };
     let outside = if node.0 == 0 && ring.centres.len() > 5 { Side::Below } else { outside };
     let sides = [outside, Side::Above, Side::Right, Side::Left, Side::Below];
-    if !process.draw_name(scene, body, &sides, &|rect| ring.is_clear(rect.inset(1.0, 1.0))) {
+    let has_room = |rect: Rect| ring.is_clear(rect.inset(1.0, 1.0));
+    if !process.draw_name(scene, body, &sides, picture.play.beat, &has_room) {
         scene.report_dropped(&[name]);
     }
     let description = text::narrator(picture.params, picture.run).describe_process(node);

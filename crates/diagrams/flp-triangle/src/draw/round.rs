@@ -115,8 +115,8 @@ impl Round<'_> {
                 Node { target: actor(node), name, value, status: Status::Running, was_down: false };
             // The round's name is above the column, and the returning arrow is below it.
             let side = if node.index() + 1 < PROCESSES { Side::Below } else { Side::Above };
-            let rect =
-                process.draw(scene, Point::new(x, self.lanes.y(node.index())), self.radius, side);
+            let center = Point::new(x, self.lanes.y(node.index()));
+            let rect = process.draw(scene, center, self.radius, side, self.picture.play.beat);
             let hit = Hit::new(process.target, narrator.describe_process(node), rect);
             scene.add_hit(hit.symbol("value"));
         }

@@ -10,7 +10,7 @@ use diagram_kit::target::MapTarget;
 use figure::run::{FaultEvent, Run as _};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
-use scene::{Color, Hit, Point, Rect, Scene, Style};
+use scene::{Beat, Color, Hit, Point, Rect, Scene, Style};
 use store_kit::cluster::client_box::ClientBox;
 use store_kit::cluster::{ClientOperation, ClusterMonitor, ClusterReport, Outage, Role, Run};
 use store_kit::geography::Sites;
@@ -113,10 +113,11 @@ impl<'a> Live<'a> {
         followed_request: Option<&FollowedRequest>,
         places: &Places,
         room: &mut Plot,
+        beat: &Beat,
         scene: &mut Scene,
     ) {
         let now = self.report.now;
-        let is_subject = |id: NodeId| scene.beat.actors == [self.report.actor(id)];
+        let is_subject = |id: NodeId| beat.actors == [self.report.actor(id)];
         let user = NodeSet::first(places.nodes.len()).iter().find(|id| is_subject(*id));
         let latest = self
             .report

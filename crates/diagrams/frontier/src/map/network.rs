@@ -5,7 +5,7 @@ use diagram_kit::cast::{Fill, Side, Status, Value};
 use diagram_kit::network::{Actor, Body, ClientBody, Network, NodeBody, Role, Transit};
 use figure::RunTarget;
 use machine::{NodeId, NodeSet, Time};
-use scene::{Color, Rect, Scene};
+use scene::{Beat, Color, Playback, Rect, Scene};
 
 impl DesignMap<'_> {
     /// Draws the network. `annotate` adds the map's own labels.
@@ -25,6 +25,9 @@ impl DesignMap<'_> {
             let other = || live.map_or_default(|it| it.monitor.message_token(it.run, id));
             own.map_or_else(other, |word| Value::new(word, Fill::Hollow))
         };
+        // The key messages are those of the main run, whose ids mean nothing in another design's.
+        let unkeyed =
+            live.is_none().then(|| Beat { key_messages: Vec::new(), ..self.play.beat.clone() });
         let network = Network {
             now: now.unwrap_or_default(),
             area,
@@ -37,15 +40,13 @@ impl DesignMap<'_> {
                 live.is_some_and(|it| it.monitor.snapshot().blocked_links.is_blocked(from, to))
             },
             changed_at: changes.map(|it| it.at).rfind(|at| Some(*at) <= now).unwrap_or_default(),
-            messages: self.messages(scene),
+            messages: self.messages(),
             token: &token,
             names_partition: false,
             is_main_run: live.is_some(),
+            play: Playback { beat: unkeyed.as_ref().unwrap_or(self.play.beat), ..self.play },
         };
-        // The key messages are those of the main run, whose ids mean nothing in another design's.
-        let key_messages = live.is_none().then(|| std::mem::take(&mut scene.beat.key_messages));
         network.draw(scene, annotate);
-        scene.beat.key_messages.extend(key_messages.into_iter().flatten());
     }
 
     /// Returns a replica or a user. A replica has its letter inside, because no value matters.
@@ -83,7 +84,7 @@ impl DesignMap<'_> {
     }
 
     /// Returns the messages of the followed request, and those that the caption is about.
-    fn messages(&self, scene: &Scene) -> Vec<Transit> {
+    fn messages(&self) -> Vec<Transit> {
         let followed = self.followed_request.iter().flat_map(|(request, _)| &request.messages);
         let mut messages: Vec<Transit> = followed
             .map(|it| Transit {
@@ -99,7 +100,7 @@ impl DesignMap<'_> {
         if let Some(live) = self.live {
             let mut others = live.monitor.snapshot().transits(&|_, _| Role::Routine);
             others.retain(|other| {
-                scene.beat.key_messages.contains(&RunTarget::Message(other.id).into())
+                self.play.beat.is_key(RunTarget::Message(other.id))
                     && messages.iter().all(|it| it.id != other.id)
             });
             messages.extend(others);

@@ -9,7 +9,7 @@ use diagram_kit::cast::{Fill, Value, aside, progress};
 use diagram_kit::network::{Network, Role, Transit};
 use i18n::tr;
 use machine::NodeSet;
-use scene::{Scene, Style};
+use scene::{Beat, Playback, Scene, Style};
 use sim::LossReason;
 use store_kit::cluster::{LoggedMessage, MessageKind, NEVER_WRITTEN, Purpose, SHOWN_KEY, text};
 use store_kit::geography::{Pins, ROUTE, Traffic};
@@ -44,11 +44,12 @@ impl Track<'_> {
     pub(super) fn draw_network(
         &self,
         pins: &Pins<'_>,
+        play: Playback<'_>,
         scene: &mut Scene,
         annotate: &mut dyn FnMut(&Network<'_>, &mut Scene),
     ) {
         let mut shown = self.hops();
-        for other in self.losses().into_iter().chain(self.other_messages(scene)) {
+        for other in self.losses().into_iter().chain(self.other_messages(play.beat)) {
             if shown.iter().all(|it| it.transit.id != other.transit.id) {
                 shown.push(other);
             }
@@ -69,7 +70,7 @@ impl Track<'_> {
             restarted,
             own_outcome: None,
         };
-        pins.draw((self.run, self.monitor), traffic, scene, annotate);
+        pins.draw((self.run, self.monitor, play), traffic, scene, annotate);
     }
 
     fn token(&self, racer: &RacingRead, hop: &LoggedMessage) -> Value {
@@ -102,7 +103,7 @@ impl Track<'_> {
     }
 
     /// Returns the other key messages, and the writes of a script on their way between replicas.
-    fn other_messages(&self, scene: &Scene) -> Vec<Shown> {
+    fn other_messages(&self, beat: &Beat) -> Vec<Shown> {
         let (snapshot, checks) = (self.monitor.snapshot(), self.failed_checks());
         let is_followed = |message: &Transit, kind| {
             // A repeated copy of a value that its receiver has explains nothing.
@@ -111,10 +112,9 @@ impl Track<'_> {
             let is_write = is_scripted(self.params)
                 && (self.params.values.lazy_level().is_none() || sender != receiver)
                 && matches!(kind, MessageKind::Append | MessageKind::Write);
-            is_write
-                || scene.beat.key_messages.contains(&figure::RunTarget::Message(message.id).into())
+            is_write || beat.is_key(figure::RunTarget::Message(message.id))
         };
-        let mut transits = snapshot.notable_transits(scene, &is_followed);
+        let mut transits = snapshot.notable_transits(beat, &is_followed);
         transits.retain(|it| it.role == Role::Followed && it.ended > self.now());
         let shown = |transit: Transit| {
             let token = match checks.iter().any(|[check, _]| check.id == transit.id) {

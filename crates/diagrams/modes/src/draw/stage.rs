@@ -77,10 +77,11 @@ pub fn draw(picture: &Picture<'_>, followed: NodeId, scene: &mut Scene) {
         links: stage.links(),
         is_blocked: &|from, to| snapshot.blocked_links.is_blocked(from, to),
         changed_at: changes.iter().rfind(|it| it.at <= report.now).map_or(Time::ZERO, |it| it.at),
-        messages: stage.messages(scene),
+        messages: stage.messages(),
         token: &|id| stage.token(id),
         names_partition: scene.pane(TIMELINE).is_none(),
         is_main_run: true,
+        play: picture.play,
     };
     clients.iter().for_each(|client| stage.add_operation_hit(scene, *client));
     network.draw(scene, &mut |scene| {

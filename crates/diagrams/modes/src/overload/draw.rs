@@ -18,7 +18,7 @@ use machine::{Ratio, Time};
 use scene::chart::Axis;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
+use scene::{Beat, Color, Hit, Point, Rect, Scene, Style, TextStyle, number};
 
 const TEXT: TextStyle = TextStyle::new(13.0);
 /// The largest number of points on a curve.
@@ -104,7 +104,7 @@ const BANDS: [Band; 4] = [
 ];
 
 /// Draws the run up to `now`. The system has one picture, so other views repeat it with a note.
-pub fn draw(run: &LoadRun, now: Time, is_main_view: bool, scene: &mut Scene) {
+pub fn draw(run: &LoadRun, now: Time, is_main_view: bool, beat: &Beat, scene: &mut Scene) {
     let bounds = scene.bounds();
     scene.rect(bounds, 0.0, Style::fill(Color::Surface));
     let text = bars::label_style(scene);
@@ -114,7 +114,7 @@ pub fn draw(run: &LoadRun, now: Time, is_main_view: bool, scene: &mut Scene) {
     let [system, title, chart, _] = bounds
         .inset(margin, 2.0)
         .rows([Fixed(6.2 * line), Fixed(line), Share(1.0), Fixed(AXIS_HEIGHT - 6.0)], 4.0);
-    draw_system(run, now, system.inset(0.0, 6.0), scene);
+    draw_system(run, now, system.inset(0.0, 6.0), beat, scene);
     let heading = scene.fit_text(title, &[tr!("Requests per second")], text.bold());
     if !is_main_view && !scene.print {
         let (_, room) = title.split_left(heading.w + 8.0);
@@ -136,7 +136,7 @@ pub fn draw(run: &LoadRun, now: Time, is_main_view: bool, scene: &mut Scene) {
 
 /// Draws the clients, the queue and the server from left to right, and the answers on their way
 /// back.
-fn draw_system(run: &LoadRun, now: Time, area: Rect, scene: &mut Scene) {
+fn draw_system(run: &LoadRun, now: Time, area: Rect, beat: &Beat, scene: &mut Scene) {
     let samples = run.samples(now);
     let (last, params, text) =
         (&samples[samples.len() - 1], run.params(), bars::label_style(scene));
@@ -178,7 +178,7 @@ fn draw_system(run: &LoadRun, now: Time, area: Rect, scene: &mut Scene) {
         draw_arrow(scene, &[Point::new(from, y), Point::new(to, y)], color);
     }
     let gauge = draw_queue(samples, params, queue, scene);
-    super::waiting::draw(run, now, gauge, scene);
+    super::waiting::draw(run, now, gauge, beat, scene);
 
     let wordings = describe_answers(samples, params);
     let is_failing = last.is_failing() && last.conditions.load > 0;

@@ -10,7 +10,7 @@ use diagram_kit::cast::{self, Fill, Message, Value};
 use figure::KeyMessage;
 use i18n::tr;
 use machine::Time;
-use scene::{Hit, Point, Rect, Scene};
+use scene::{Beat, Hit, Point, Rect, Scene};
 
 /// Returns the request that is last in a backlog at the time `at`, until the server has finished it.
 /// The samples determine that time only if the server works in order of arrival, and does not crash.
@@ -28,8 +28,8 @@ pub fn last_request(run: &LoadRun, at: Time) -> Option<KeyMessage> {
 }
 
 /// Draws each request that the narration follows, on its way through the queue's `gauge`.
-pub fn draw(run: &LoadRun, now: Time, gauge: Rect, scene: &mut Scene) {
-    for target in scene.beat.key_messages.clone() {
+pub fn draw(run: &LoadRun, now: Time, gauge: Rect, beat: &Beat, scene: &mut Scene) {
+    for target in beat.key_messages.clone() {
         let Some(ModesTarget::Waiting(us)) = target.decode() else { continue };
         let Some(request) = last_request(run, Time::us(us)).filter(|it| now < it.ended) else {
             continue;
@@ -40,7 +40,8 @@ pub fn draw(run: &LoadRun, now: Time, gauge: Rect, scene: &mut Scene) {
         let seconds = scene::number::seconds(now.saturating_sub(request.sent).as_us(), 1);
         let label = tr!("waits {seconds} s");
         let message = Message { target, value: Value::new(&*label, Fill::Hollow) };
-        let rect = message.draw(scene, (front.offset(-share * gauge.w, 0.0), front), progress);
+        let path = (front.offset(-share * gauge.w, 0.0), front);
+        let rect = message.draw(scene, path, progress, beat);
         scene.add_hit(Hit::pointer_only(request.target, label, rect));
     }
 }

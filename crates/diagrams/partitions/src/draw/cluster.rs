@@ -1,24 +1,21 @@
-//! Draws the cluster: processes on a ring, both directions of every link, and messages in flight.
+//! Draws the cluster: processes on a ring, their links and suspicions, and messages in flight.
 
-use super::{Picture, messages, status_symbol};
+use super::{Picture, messages};
 use crate::ground_truth::LinkState;
 use crate::text;
-use diagram_kit::cast::{Node, Side, Status, Value, node_body};
-use diagram_kit::network::lane;
+use diagram_kit::cast::{Line, Side, Status};
+use diagram_kit::network::{self, Actor, Body, LEADER_GAP, Network, lane};
 use diagram_kit::parts::label::first_fit;
 use diagram_kit::parts::text::list;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
-use machine::NodeId;
-use protocols::store::raft::Role;
+use machine::{NodeId, NodeSet, Time};
+use protocols::store::raft::{Role, State};
 use scene::layout::{Ring, ring};
-use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 
-/// The distance of each direction of a link from the line between the nodes.
+/// The distance of each direction of an unreliable link from the line between the nodes.
 const DIRECTION_OFFSET: f32 = 3.0;
-
-/// The distance from a node's outline to the inner ring that shows its Raft role.
-const ROLE_RING_INSET: f32 = 3.5;
 /// The radius of the badge that counts suspicions.
 const BADGE_RADIUS: f32 = 8.0;
 
@@ -27,19 +24,41 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (top_margin, vertical_margins) = (18.0, 48.0);
     let field = Rect { y: area.y + top_margin, h: area.h - vertical_margins, ..area };
     let nodes = picture.params.nodes() as usize;
-    let view = ClusterView { picture, ring: ring(field.inset(44.0, 14.0), nodes) };
-    view.draw_links(scene);
-    view.draw_nodes(area, scene);
-    // A narrow picture has no room beside the ring, so only the badges show the suspicions.
-    if !area.is_narrow() {
-        view.draw_labels(area, scene);
-    }
-    view.draw_messages(scene);
+    let (ring, now) = (ring(field.inset(44.0, 14.0), nodes), picture.now());
+    let view = ClusterView { picture, ring, suspects: picture.suspects(picture.params.method()) };
+    let all = NodeSet::first(nodes);
+    let shortest_link = (view.position(NodeId(0)), view.position(NodeId(1)));
+    let pairs = all.iter().flat_map(|a| all.iter().map(move |b| (a, b)));
+    let flights = picture.run.playhead().in_flight_messages();
+    let network = Network {
+        now,
+        area,
+        actors: all.iter().map(|node| view.actor(node, area)).collect(),
+        links: pairs.filter(|(a, b)| a < b).collect(),
+        is_blocked: &|from, to| picture.truth.link_state((from, to), now) == LinkState::Dead,
+        // Only messages in flight are listed, so no earlier change matters.
+        changed_at: Time::ZERO,
+        messages: flights.map(|it| messages::in_flight(it, network::Role::Routine, now)).collect(),
+        token: &|id| messages::token(picture, id, shortest_link),
+        names_partition: true,
+        is_main_run: true,
+        play: picture.play,
+    };
+    network.draw(scene, &mut |scene| {
+        network.links.iter().for_each(|&link| view.mark_link(link, scene));
+        network.actors.iter().for_each(|actor| view.mark_node(actor, scene));
+        // A narrow picture has no room beside the ring, so only the badges show the suspicions.
+        if !area.is_narrow() {
+            view.draw_labels(area, scene);
+        }
+    });
 }
 
 struct ClusterView<'a> {
     picture: &'a Picture<'a>,
     ring: Ring,
+    /// The nodes that each node suspects.
+    suspects: Vec<NodeSet>,
 }
 
 impl ClusterView<'_> {
@@ -47,61 +66,79 @@ impl ClusterView<'_> {
         self.ring.slots[node.index()].at
     }
 
-    fn pairs(&self) -> impl Iterator<Item = (NodeId, NodeId)> + use<> {
-        let nodes = self.ring.slots.len() as u8;
-        (0..nodes).flat_map(move |a| (0..nodes).map(move |b| (NodeId(a), NodeId(b))))
+    /// Returns the number of live nodes that suspect a node.
+    fn suspicions(&self, node: NodeId) -> usize {
+        let live =
+            NodeSet::first(self.suspects.len()).minus(self.picture.truth.down(self.picture.now()));
+        live.iter().filter(|by| self.suspects[by.index()].contains(node)).count()
     }
 
-    /// Returns the end points of one direction of a link, offset from the opposite direction.
-    fn ends(&self, (from, to): (NodeId, NodeId)) -> (Point, Point) {
-        let (tail_gap, head_gap) = (2.0, 4.0);
-        let gaps = (self.ring.radius + tail_gap, self.ring.radius + head_gap);
-        lane((self.position(from), self.position(to)), gaps, -DIRECTION_OFFSET)
+    fn actor(&self, node: NodeId, area: Rect) -> Actor {
+        let at = self.position(node);
+        let side = if at.y < area.center().y { Side::Above } else { Side::Below };
+        let mut actor = self.picture.actor(node, (at, self.ring.radius), side);
+        let Body::Node(body) = &mut actor.body else { return actor };
+        let server = self.picture.run.playhead().state(node).and_then(|state| state.server());
+        let (name, count, role) = (&actor.name, self.suspicions(node), server.map(State::role));
+        let status = match body.status {
+            Status::Crashed => tr!("{name}, crashed, suspected by {count}"),
+            Status::Paused => tr!("{name}, paused, suspected by {count}"),
+            Status::Running | Status::Byzantine => tr!("{name}, up, suspected by {count}"),
+        };
+        actor.label = match server.map(text::role) {
+            Some(role) => format!("{status} ({role})"),
+            None => status,
+        };
+        (body.is_leader, body.was_down) = (role == Some(Role::Leader), false);
+        actor.symbol = match role.filter(|_| body.status == Status::Running) {
+            Some(Role::Leader) => "leader",
+            Some(Role::Candidate | Role::PreCandidate) => "candidate",
+            _ => actor.symbol,
+        };
+        actor
     }
 
-    fn draw_links(&self, scene: &mut Scene) {
-        let now = self.picture.now();
-        for direction in self.pairs().filter(|(a, b)| a != b) {
-            link(scene, self.ends(direction), self.picture.truth.link_state(direction, now));
+    /// Marks the unreliable directions of a link, and gives the link its legend symbol.
+    fn mark_link(&self, (a, b): (NodeId, NodeId), scene: &mut Scene) {
+        let target = RunTarget::Link(ServerPair(a, b)).into();
+        let mut mark = None;
+        for (from, to) in [(a, b), (b, a)] {
+            let gaps = (self.ring.radius + 2.0, self.ring.radius + 4.0);
+            let line = lane((self.position(from), self.position(to)), gaps, -DIRECTION_OFFSET);
+            let state = self.picture.truth.link_state((from, to), self.picture.now());
+            mark = unreliable_link(scene, line, state).or(mark);
         }
-        self.add_link_hits(scene);
+        if let Some(hit) = scene.hits.iter_mut().find(|hit| hit.target == target) {
+            hit.symbol = match hit.symbol {
+                "link" => mark.unwrap_or("good"),
+                "cut" => "dead",
+                other => other,
+            };
+        }
     }
 
-    fn add_link_hits(&self, scene: &mut Scene) {
-        for (a, b) in self.pairs().filter(|(a, b)| a < b) {
-            let (from, to) = (self.position(a), self.position(b));
-            let rect = Rect::around(from.lerp(to, 0.42), 10.0, 10.0);
-            let state = |direction| self.picture.truth.link_state(direction, self.picture.now());
-            let (forward, back) = (state((a, b)), state((b, a)));
+    /// Draws the ring of a candidate, and the badge of a suspected node.
+    fn mark_node(&self, actor: &Actor, scene: &mut Scene) {
+        let (at, radius, count) = (actor.center(), self.ring.radius, self.suspicions(actor.id));
+        if actor.symbol == "candidate" {
+            scene.circle(at, radius + LEADER_GAP, Style::stroke(Color::Ink, 1.5).dashed());
+        }
+        if count > 0 {
+            let at = at.offset(-radius * 0.85, -radius * 0.55);
+            badge(scene, at, count);
             let label = tr!(
-                "Link {from} to {to}: {forward}, back: {back}",
-                from = text::id(a),
-                to = text::id(b),
-                forward = forward.label(),
-                back = back.label()
+                "{count} node suspects {node}" | "{count} nodes suspect {node}" % count,
+                node = actor.name
             );
-            // Use the legend symbol of the worse direction, because the reader is looking for
-            // faults. `LinkState` lists its variants from `Good` to `Dead`.
-            let worse = if forward as u8 > back as u8 { forward } else { back };
-            let symbol_id = worse.symbol_id();
-            let hit =
-                Hit::pointer_only(RunTarget::Link(ServerPair(a, b)), label, rect).symbol(symbol_id);
-            let reach = self.ring.radius + 2.0;
-            scene.add_hit(hit.along(from.toward(to, reach), to.toward(from, reach)));
-        }
-    }
-
-    fn draw_messages(&self, scene: &mut Scene) {
-        let now = self.picture.now();
-        for flight in self.picture.run.playhead().in_flight_messages() {
-            messages::draw_flight(flight, self.ends((flight.from, flight.to)), now, scene);
+            let rect = Rect::around(at, BADGE_RADIUS, BADGE_RADIUS);
+            scene.add_hit(Hit::pointer_only(actor.target.clone(), label, rect).symbol("suspected"));
         }
     }
 
     /// Writes beside each node its role in Raft and the nodes that it suspects, where they fit.
     fn draw_labels(&self, area: Rect, scene: &mut Scene) {
         let (params, world) = (self.picture.params, self.picture.run.playhead());
-        for (index, suspects) in self.picture.suspects(params.method()).into_iter().enumerate() {
+        for (index, &suspects) in self.suspects.iter().enumerate() {
             let node = NodeId(index as u8);
             let role = world.state(node).and_then(|state| state.server()).map(text::role);
             let opinion = match list(params.names(), suspects) {
@@ -128,104 +165,6 @@ impl ClusterView<'_> {
             );
         }
     }
-
-    fn draw_nodes(&self, area: Rect, scene: &mut Scene) {
-        let suspects = self.picture.suspects(self.picture.params.method());
-        let down = self.picture.truth.down(self.picture.now());
-        for (index, position) in self.ring.slots.iter().enumerate() {
-            let (node, radius) = (NodeId(index as u8), self.ring.radius);
-            let world = self.picture.run.playhead();
-            let name = text::id(node);
-            let actor = Node { was_down: false, ..self.picture.node(node, &name) };
-            let server = world.state(node).and_then(|state| state.server());
-            let role = server.map(protocols::store::raft::State::role);
-            let marker = ProcessMarker { status: actor.status, role };
-            marker.draw(scene, position.at, radius);
-            let side = if position.at.y < area.center().y { Side::Above } else { Side::Below };
-            let body = Rect::around(position.at, radius, radius);
-            if !actor.draw_name(scene, body, &[side, Side::Left, Side::Right], &|_| true) {
-                scene.report_dropped(&[&name]);
-            }
-            let live_monitors = suspects
-                .iter()
-                .enumerate()
-                .filter(|(monitor, _)| !down.contains(NodeId(*monitor as u8)));
-            let suspicion_count =
-                live_monitors.filter(|(_, suspected)| suspected.contains(node)).count();
-            if suspicion_count > 0 {
-                let at = position.at.offset(-radius * 0.85, -radius * 0.55);
-                badge(scene, at, suspicion_count);
-                let hit = Hit::pointer_only(
-                    RunTarget::Process(&node.to_string()),
-                    tr!(
-                        "{count} node suspects {node}"
-                            | "{count} nodes suspect {node}" % suspicion_count,
-                        node = text::id(node)
-                    ),
-                    Rect::around(at, BADGE_RADIUS, BADGE_RADIUS),
-                );
-                scene.add_hit(hit.symbol("suspected"));
-            }
-            let count = suspicion_count;
-            let status = match actor.status {
-                Status::Crashed => tr!("{name}, crashed, suspected by {count}"),
-                Status::Paused => tr!("{name}, paused, suspected by {count}"),
-                _ => tr!("{name}, up, suspected by {count}"),
-            };
-            let label = match server.map(text::role) {
-                Some(role) => format!("{status} ({role})"),
-                None => status,
-            };
-            let hit_radius = radius.max(14.0);
-            let rect = Rect::around(position.at, hit_radius, hit_radius);
-            scene.add_hit(
-                Hit::new(RunTarget::Process(&node.to_string()), label, rect)
-                    .symbol(marker.symbol_id()),
-            );
-        }
-    }
-}
-
-/// The appearance of a process.
-#[derive(Clone, Copy)]
-pub struct ProcessMarker {
-    /// The process's condition.
-    pub status: Status,
-    /// The process's Raft role, if Raft is enabled.
-    pub role: Option<Role>,
-}
-
-impl ProcessMarker {
-    /// The marker of a process that is up.
-    pub const UP: Self = Self { status: Status::Running, role: None };
-
-    /// Returns the id of the marker's legend symbol.
-    fn symbol_id(self) -> &'static str {
-        match self.role {
-            _ if self.status != Status::Running => status_symbol(self.status),
-            Some(Role::Leader) => "leader",
-            Some(Role::Candidate | Role::PreCandidate) => "candidate",
-            _ => "process",
-        }
-    }
-
-    /// Draws the marker without the name of the process.
-    pub fn draw(self, scene: &mut Scene, at: Point, radius: f32) {
-        node_body(scene, Rect::around(at, radius, radius), &Value::default(), self.status);
-        match self.role {
-            Some(Role::Leader) => {
-                scene.circle(at, radius - ROLE_RING_INSET, Style::stroke(Color::Blue, 1.5));
-            }
-            Some(Role::Candidate | Role::PreCandidate) => {
-                scene.circle(
-                    at,
-                    radius - ROLE_RING_INSET,
-                    Style::stroke(Color::Muted, 1.25).dashed(),
-                );
-            }
-            _ => {}
-        }
-    }
 }
 
 /// Draws a badge with the number of nodes that suspect a process.
@@ -235,26 +174,21 @@ pub fn badge(scene: &mut Scene, at: Point, count: usize) {
     scene.text_middle(at, count.to_string(), text_style);
 }
 
-/// Draws one direction of a link.
-pub fn link(scene: &mut Scene, (from, to): (Point, Point), state: LinkState) {
-    let (color, style) = match state {
-        LinkState::Good => (Color::Line, diagram_kit::lanes::HAIRLINE),
-        LinkState::Poor => (Color::Yellow, Style::stroke(Color::Muted, 1.25).dashed()),
-        LinkState::FlappingUp => (Color::Orange, Style::stroke(Color::Orange, 1.25).dashed()),
-        LinkState::Dead => (Color::Red, Style::stroke(Color::Red, 1.5).dotted()),
+/// Draws one direction of a link if it is poor or flapping, and then returns its legend symbol's id.
+pub fn unreliable_link(
+    scene: &mut Scene,
+    (from, to): Line,
+    state: LinkState,
+) -> Option<&'static str> {
+    let (symbol, color) = match state {
+        LinkState::Good | LinkState::Dead => return None,
+        LinkState::Poor => {
+            scene.line(from, to, Style::stroke(Color::Yellow, 4.0));
+            ("poor", Color::Muted)
+        }
+        LinkState::FlappingUp => ("resting", Color::Orange),
     };
-    if state == LinkState::Poor {
-        scene.line(from, to, Style::stroke(Color::Yellow, 4.0));
-    }
-    if state == LinkState::Dead {
-        // A dead link has a gap with a cross in the middle.
-        let middle = from.lerp(to, 0.5);
-        let half_gap = 5.0;
-        scene.line(from, middle.toward(from, half_gap), style);
-        scene.line(middle.toward(to, half_gap), to, style);
-        scene.mark(middle, Shape::Cross, 4.0, Style::stroke(Color::Red, 1.5));
-    } else {
-        scene.line(from, to, style);
-        scene.arrow_head(from, to, 3.5, Style::stroke(color, 1.25));
-    }
+    scene.line(from, to, Style::stroke(color, 1.25).dashed());
+    scene.arrow_head(from, to, 3.5, Style::stroke(color, 1.25));
+    Some(symbol)
 }

@@ -6,7 +6,7 @@ use crate::ground_truth::DetectionOutcome;
 use crate::heartbeats::Loss;
 use crate::target::DetectorTarget;
 use crate::{text, topic};
-use diagram_kit::cast::{Node, Side, node_radius};
+use diagram_kit::cast::{Node, node_radius};
 use diagram_kit::parts::text::list;
 use figure::ServerPair;
 use i18n::tr;
@@ -39,12 +39,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let mut outcomes = Vec::new();
     for by in NodeSet::first(count).iter() {
         let (node, at) = (text::id(by), nodes.column(by.index(), count, gap).center());
-        draw_node(
-            &Node { was_down: false, ..picture.node(by, &node) },
-            (at, radius),
-            Side::Above,
-            scene,
-        );
+        let observer = Node { was_down: false, ..picture.node(by, &node) };
+        draw_node(&observer, (at, radius), picture.play.beat, scene);
         let [name, cells] = split(beliefs.row(by.index(), count, gap));
         scene.rect(cells, 5.0, Style::fill(Color::Gray).alpha(14));
         scene.fit_text(name, &[&tr!("{node} believes"), &node], text.bold());

@@ -8,8 +8,8 @@ use crate::params::HeartbeatChoice;
 use crate::report::ReportInput;
 use crate::target::DetectorTarget;
 use crate::text;
-use diagram_kit::cast::{Node, Side, Value, node_body, node_radius, timer};
-use diagram_kit::network::{Actor, Body, Network, NodeBody};
+use diagram_kit::cast::{Side, Value, node_body, node_radius, timer};
+use diagram_kit::network::Network;
 use diagram_kit::parts::text::list;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
@@ -75,15 +75,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         name_other_suspects(picture, &suspects, status, scene);
         draw_others(picture, body, scene);
     }
-    let actors = [(by, left, sides[0]), (of, right, sides[1])].map(|(id, at, side)| {
-        let name = text::id(id);
-        let Node { target, value, status, was_down, .. } = picture.node(id, "");
-        let (label, captions) = (tr!("Node {node}", node = name), vec![name.clone()]);
-        let body =
-            NodeBody { at, radius, captions, side, value, status, was_down, is_leader: false };
-        Actor { id, target, name, label, symbol: status_symbol(status), body: Body::Node(body) }
-    });
-    let key_messages = scene.beat.key_messages.clone();
+    let actors = [(by, left, sides[0]), (of, right, sides[1])]
+        .map(|(id, at, side)| picture.actor(id, (at, radius), side));
     let top = (left.y - ZIGZAG_REACH - LINE).max(area.y);
     let network = Network {
         now: picture.now(),
@@ -93,12 +86,11 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         is_blocked: &|from, to| link_state(picture, (from, to)) == LinkState::Dead,
         // Only losses in the present state of the link are listed, so no earlier change matters.
         changed_at: Time::ZERO,
-        messages: [(by, of), (of, by)]
-            .map(|ends| messages::transits(picture, ends, scene))
-            .concat(),
-        token: &|id| messages::token(picture, id, (left, right), &key_messages),
+        messages: [(by, of), (of, by)].map(|ends| messages::transits(picture, ends)).concat(),
+        token: &|id| messages::token(picture, id, (left, right)),
         names_partition: false,
         is_main_run: true,
+        play: picture.play,
     };
     let link = Rect::around(left.lerp(right, 0.5), (right.x - left.x) / 2.0 - radius, ZIGZAG_REACH);
     let target = RunTarget::Link(ServerPair(by.min(of), by.max(of)));
@@ -185,7 +177,7 @@ fn draw_others(picture: &Picture<'_>, body: Rect, scene: &mut Scene) {
         };
         let (actor, rect) = (picture.node(node, &name), Rect::around(at, radius, radius));
         node_body(scene, rect, &Value::default(), actor.status);
-        actor.draw_name(scene, rect, &[side], &|text| text.w <= cell.w);
+        actor.draw_name(scene, rect, &[side], picture.play.beat, &|text| text.w <= cell.w);
         let hit = Hit::pointer_only(
             actor.target,
             tr!("Node {node}", node = name),

@@ -4,7 +4,7 @@ use super::node::CRASHED;
 use super::{Status, fills_page, name_style};
 use scene::label::try_fit;
 use scene::metrics::text_width;
-use scene::{Color, Point, Rect, Scene, Style, Target, TextStyle};
+use scene::{Beat, Color, Point, Rect, Scene, Style, Target, TextStyle};
 
 /// The height of the outcome, and of the name.
 const LINE_HEIGHT: f32 = 19.0;
@@ -59,11 +59,11 @@ impl Client<'_> {
 
     /// Draws the client into `room`. A client among many shows only the texts that fit, and a small
     /// square has only the person.
-    pub fn draw(&self, scene: &mut Scene, room: Rect) {
+    pub fn draw(&self, scene: &mut Scene, room: Rect, beat: &Beat) {
         if room.h < STACKED_HEIGHT_MIN && (room.w - room.h).abs() < 0.01 {
             return person(scene, room.center(), room.h / 2.0, self.status);
         }
-        let mut name = name_style(scene, &self.target);
+        let mut name = name_style(scene, beat, &self.target);
         let mut outcome = SMALL.bold().color(self.color);
         let (text_room, reach) = if room.h >= STACKED_HEIGHT_MIN {
             let size = Self::body(room).h / 2.0;

@@ -4,7 +4,7 @@ use super::{Fill, Line, Value, aside, disc};
 use machine::Time;
 use scene::label::is_free;
 use scene::metrics::text_width;
-use scene::{Color, Point, Rect, Scene, Shape, Style, Target, TextStyle};
+use scene::{Beat, Color, Point, Rect, Scene, Shape, Style, Target, TextStyle};
 
 /// Half the height of a token.
 pub const MESSAGE_RADIUS: f32 = 11.5;
@@ -32,8 +32,8 @@ impl Message {
     ///
     /// The message is a faint dot while the caption is about other messages. A token avoids the
     /// texts that are already in the scene, so draw the messages last.
-    pub fn draw(&self, scene: &mut Scene, path: Line, progress: f32) -> Rect {
-        if scene.beat.is_faint(&self.target) {
+    pub fn draw(&self, scene: &mut Scene, path: Line, progress: f32, beat: &Beat) -> Rect {
+        if beat.is_faint(&self.target) {
             return faint_dot(scene, path.0.lerp(path.1, progress));
         }
         self.draw_token(scene, path, progress)

@@ -4,7 +4,7 @@ use super::{Fill, Status, Value, name_style};
 use i18n::tr;
 use scene::label::{extent, is_free};
 use scene::metrics::{text_width, wrap};
-use scene::{Color, Point, Rect, Scene, Shape, Style, Target, TextStyle};
+use scene::{Beat, Color, Point, Rect, Scene, Shape, Style, Target, TextStyle};
 
 /// The radius of a node in a picture that fills a page, in a column of text, and on a phone.
 const PAGE_RADIUS: f32 = 33.0;
@@ -66,11 +66,11 @@ pub struct Node<'a> {
 
 impl Node<'_> {
     /// Draws the node with its name on one side, and returns the rectangle for its hit region.
-    pub fn draw(&self, scene: &mut Scene, at: Point, radius: f32, side: Side) -> Rect {
+    pub fn draw(&self, scene: &mut Scene, at: Point, radius: f32, side: Side, beat: &Beat) -> Rect {
         let body = Rect::around(at, radius, radius);
         node_body(scene, body, &self.value, self.status);
         let sides = [side, Side::Below, Side::Above, Side::Left, Side::Right];
-        if !self.draw_name(scene, body, &sides, &|_| true) {
+        if !self.draw_name(scene, body, &sides, beat, &|_| true) {
             scene.report_dropped(&[self.name]);
         }
         body
@@ -95,6 +95,7 @@ impl Node<'_> {
         scene: &mut Scene,
         body: Rect,
         sides: &[Side],
+        beat: &Beat,
         has_room: &dyn Fn(Rect) -> bool,
     ) -> bool {
         let place = |scene: &Scene, text: &str, style: TextStyle, lines: u8| {
@@ -108,7 +109,7 @@ impl Node<'_> {
             let found = place(scene, text, style, lines);
             found.map(|(at, style)| scene.text_middle(at, text, style)).is_some()
         };
-        let style = name_style(scene, &self.target);
+        let style = name_style(scene, beat, &self.target);
         // An author's name replaces the id later. It gets its room now, so that no token shortens it.
         let renamed = scene.names.iter().find(|(id, _)| id == self.name).and_then(|(_, name)| {
             place(scene, name, style, 1).map(|(at, style)| (at, style, extent(at, name, style)))

@@ -92,13 +92,15 @@ fn as_strs(texts: &[String]) -> Vec<&str> {
 impl Painter<'_> {
     /// Draws all bodies, and then the nodes' captions, which avoid them.
     pub(super) fn draw_actors(&self, scene: &mut Scene) {
+        let beat = self.network.play.beat;
         for actor in &self.network.actors {
             let rect = match &actor.body {
                 Body::Node(node) => draw_node(node, scene),
                 Body::Client(ClientBody { room, captions, outcome, color }) => {
                     let (names, outcome) = (&as_strs(captions), &as_strs(outcome));
                     let (target, status) = (actor.target.clone(), Status::Running);
-                    Client { target, names, outcome, color: *color, status }.draw(scene, *room);
+                    Client { target, names, outcome, color: *color, status }
+                        .draw(scene, *room, beat);
                     *room
                 }
             };
@@ -128,7 +130,8 @@ impl Painter<'_> {
         let sides = [node.side, Side::Below, Side::Above, Side::Left, Side::Right];
         let write = |scene: &mut Scene, name: &str, was_down, sides: &[Side]| {
             let (target, value, status) = (actor.target.clone(), Value::default(), node.status);
-            Node { target, name, value, status, was_down }.draw_name(scene, body, sides, &has_room)
+            let node = Node { target, name, value, status, was_down };
+            node.draw_name(scene, body, sides, self.network.play.beat, &has_room)
         };
         let Some((short, longer)) = node.captions.split_last() else {
             write(scene, "", node.was_down, &sides);

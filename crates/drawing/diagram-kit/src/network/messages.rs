@@ -1,6 +1,6 @@
 //! Chooses and draws the messages in flight, and the losses that still describe the present.
 
-use super::{Painter, Route, draw_loss};
+use super::{Network, Painter, Route, draw_loss};
 use crate::cast::{self, Fill, Message, Value};
 use figure::RunTarget;
 use i18n::tr;
@@ -66,13 +66,12 @@ pub struct Transit {
 }
 
 impl Transit {
-    /// Returns the role at the time `now`. A cue can outlast its lost key message, whose token then
+    /// Returns the role in a network. A cue can outlast its lost key message, whose token then
     /// gives way to a cross.
-    fn role_in(&self, scene: &Scene, now: Time) -> Role {
+    fn role_in(&self, network: &Network<'_>) -> Role {
         let is_key = self.role != Role::Followed
-            && now <= self.ended + self.ended.saturating_sub(self.sent) * KEY_LINGERING
-            && !scene.beat.key_messages.is_empty()
-            && scene.beat.key_messages.contains(&RunTarget::Message(self.id).into());
+            && network.now <= self.ended + self.ended.saturating_sub(self.sent) * KEY_LINGERING
+            && network.play.beat.is_key(RunTarget::Message(self.id));
         if is_key { Role::Followed } else { self.role }
     }
 }
@@ -102,17 +101,13 @@ impl<'a> Painter<'a> {
     }
 
     /// Returns the losses to draw, the most important first. No two are at the same place.
-    pub(super) fn losses(&self, scene: &Scene) -> Vec<&'a Transit> {
+    pub(super) fn losses(&self) -> Vec<&'a Transit> {
         let network = self.network;
         let is_recent = |it: &&Transit| {
             it.loss.is_some() && (network.changed_at..=network.now).contains(&it.ended)
         };
-        let mut lost: Vec<_> = network
-            .messages
-            .iter()
-            .filter(is_recent)
-            .map(|it| (it.role_in(scene, network.now), it))
-            .collect();
+        let mut lost: Vec<_> =
+            network.messages.iter().filter(is_recent).map(|it| (it.role_in(network), it)).collect();
         // The same link always wins a place, so that no cross jumps between two links.
         machine::sort_by_key(&mut lost, |(role, it)| (Reverse(*role), it.ends, Reverse(it.id)));
         lost.dedup_by_key(|(role, it)| (*role, it.ends));
@@ -135,8 +130,7 @@ impl<'a> Painter<'a> {
             if loss.role != Role::Marked {
                 path.draw_lost_way(scene);
             }
-            let has_token =
-                index < LOST_TOKENS_MAX && loss.role_in(scene, self.network.now) == Role::Followed;
+            let has_token = index < LOST_TOKENS_MAX && loss.role_in(self.network) == Role::Followed;
             // On a short path, a word would hide the link and the cross.
             let fits = |it: &Value| {
                 let width = 2.0 * cast::half_width(it);
@@ -155,8 +149,7 @@ impl<'a> Painter<'a> {
         let network = self.network;
         let in_flight =
             network.messages.iter().filter(|it| (it.sent..it.ended).contains(&network.now));
-        let mut flights: Vec<_> =
-            in_flight.map(|it| (it.role_in(scene, network.now), it)).collect();
+        let mut flights: Vec<_> = in_flight.map(|it| (it.role_in(network), it)).collect();
         flights.retain(|(role, it)| {
             *role > Role::Routine
                 || !(scene.print || it.loss.is_some() && (network.is_blocked)(it.ends.0, it.ends.1))
@@ -171,7 +164,7 @@ impl<'a> Painter<'a> {
     }
 
     pub(super) fn draw_flights(&self, scene: &mut Scene) {
-        let (network, flights) = (self.network, self.flights(scene));
+        let (network, beat, flights) = (self.network, self.network.play.beat, self.flights(scene));
         let is_crowded =
             flights.iter().filter(|(role, _)| *role == Role::Followed).count() > TOKENS_MAX;
         for (role, message) in flights {
@@ -183,11 +176,10 @@ impl<'a> Painter<'a> {
             let target = RunTarget::Message(message.id);
             let progress = cast::progress(message.sent, message.ended, network.now);
             let (start, at) = path.chord(progress);
-            let is_token = role == Role::Followed
-                && (!is_crowded || scene.beat.key_messages.contains(&target.into()));
+            let is_token = role == Role::Followed && (!is_crowded || beat.is_key(target));
             let rect = if is_token {
                 let value = (network.token)(message.id);
-                path.draw_message(scene, &Message { target: target.into(), value }, progress)
+                path.draw_message(scene, &Message { target: target.into(), value }, progress, beat)
             } else if matches!(role, Role::Watched | Role::Marked) {
                 draw_dot(scene, start, at)
             } else {

@@ -150,7 +150,7 @@ impl Painter<'_> {
                 super::Body::Client(client) => Some(client.room),
                 super::Body::Node(_) => None,
             });
-            let share = scene.beat.grown_share(changed_at.as_us());
+            let share = self.network.play.beat.grown_share(changed_at.as_us());
             cast::zigzag(scene, (start, end), share, &clients.collect::<Vec<_>>());
             if is_main_run {
                 let rect = boundary.rect();

@@ -2,7 +2,7 @@
 
 use crate::cast::{self, Line, Message};
 use scene::label::is_free;
-use scene::{Color, Point, Rect, Scene, Style};
+use scene::{Beat, Color, Point, Rect, Scene, Style};
 
 /// The number of straight segments in which a route is drawn.
 const SEGMENTS: u8 = 24;
@@ -151,9 +151,15 @@ impl Route {
         }
     }
 
-    pub(super) fn draw_message(self, scene: &mut Scene, message: &Message, share: f32) -> Rect {
+    pub(super) fn draw_message(
+        self,
+        scene: &mut Scene,
+        message: &Message,
+        share: f32,
+        beat: &Beat,
+    ) -> Rect {
         if self.is_straight() {
-            return message.draw(scene, self.chord(1.0), share);
+            return message.draw(scene, self.chord(1.0), share, beat);
         }
         let margin = self.share_of(cast::half_width(&message.value)).min(MARGIN_MAX);
         let (behind, at) = self.chord(margin + (1.0 - 2.0 * margin) * share);
@@ -161,7 +167,7 @@ impl Route {
         let is_short = self.share_of(CHORD) > SHORT_ARC_CHORD;
         let behind = if is_short { Point::new(behind.x, at.y) } else { behind };
         // The token is in the middle of a straight path that continues the chord.
-        message.draw(scene, (behind, behind.lerp(at, 2.0)), 0.5)
+        message.draw(scene, (behind, behind.lerp(at, 2.0)), 0.5, beat)
     }
 
     /// Draws a message that was lost where the route stops.

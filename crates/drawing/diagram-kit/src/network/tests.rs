@@ -3,7 +3,8 @@
 use super::*;
 use crate::cast::{Fill, Side};
 use figure::RunTarget;
-use scene::{Item, Point, Shape};
+use scene::{Item, Playback, Point, Shape};
+use scene_checks::Validate;
 use sim::LossReason::{self, Cut, Down, Random};
 
 const PLACES: [(f32, f32); 3] = [(100.0, 60.0), (100.0, 240.0), (400.0, 150.0)];
@@ -33,6 +34,10 @@ fn message(id: u32, sent_ms: u64, loss: Option<LossReason>, role: Role) -> Trans
 
 /// Draws the network at 500 ms. Its links last changed at 100 ms.
 fn draw(blocked: &[(u8, u8)], messages: &[Transit]) -> Scene {
+    draw_with(blocked, messages, Playback::PAUSED)
+}
+
+fn draw_with(blocked: &[(u8, u8)], messages: &[Transit], play: Playback<'_>) -> Scene {
     let mut scene = Scene::default();
     scene.clear(500.0, 300.0);
     let network = Network {
@@ -46,6 +51,7 @@ fn draw(blocked: &[(u8, u8)], messages: &[Transit]) -> Scene {
         token: &|_| Value::new("2", Fill::Solid),
         names_partition: true,
         is_main_run: true,
+        play,
     };
     network.draw(&mut scene, &mut |_| {});
     assert_eq!(scene.validate(), Ok(()));
@@ -115,8 +121,10 @@ fn the_place_and_the_name_of_a_cross_follow_from_its_reason() {
 }
 
 #[test]
-fn the_scene_records_the_time_the_values_and_the_crashes() {
-    let [network] = &draw(&[], &[]).networks[..] else { panic!("not one network") };
+fn the_painter_records_the_time_the_values_and_the_crashes() {
+    let networks = std::cell::RefCell::default();
+    draw_with(&[], &[], Playback { networks: Some(&networks), ..Playback::PAUSED });
+    let [network] = &networks.into_inner()[..] else { panic!("not one network") };
     let nodes: Vec<_> = network.nodes.iter().map(|it| (&*it.value, it.is_crashed)).collect();
     assert_eq!((network.at, nodes), (500_000, vec![("1", false), ("1", true), ("1", false)]));
 }

@@ -6,6 +6,7 @@ use super::rounds::{Delivery, Ending, Round, Rounds};
 use crate::agreement::actor;
 use crate::agreement::notation::{bit, circle};
 use crate::cast::{self, Fill, Status, Value};
+use crate::network::loss_label;
 use crate::state_diagram::draw_arrow;
 use figure::RunTarget;
 use figure::names::node::marked;
@@ -14,7 +15,7 @@ use machine::{NodeId, Time};
 use protocols::consensus::voters::VOTERS;
 use scene::label::try_fit;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, DrawnNetwork, DrawnNode, Hit, Point, Rect, Scene, Style};
+use scene::{Color, DrawnNetwork, DrawnNode, Hit, Playback, Point, Rect, Scene, Style};
 
 /// The largest size of the drawing.
 const SIZE_MAX: (f32, f32) = (780.0, 440.0);
@@ -36,6 +37,8 @@ pub struct RoundPicture<'a> {
     pub followed: Option<NodeId>,
     /// The colour of a late vote, which is red if an adversary has chosen it.
     pub late_color: Color,
+    /// The state of the playback.
+    pub play: Playback<'a>,
 }
 
 struct Painter<'a> {
@@ -96,7 +99,7 @@ impl Painter<'_> {
             self.draw_voter(scene, voter);
         }
         let voters = super::all().map(|voter| self.record(voter));
-        scene.networks.push(DrawnNetwork::new(now.as_us(), voters.collect()));
+        self.picture.play.record(|all| all.push(DrawnNetwork::new(now.as_us(), voters.collect())));
         deliveries.clone().for_each(|it| self.draw_delivery(scene, it));
         // One label explains all late votes.
         let mut late =
@@ -123,7 +126,7 @@ impl Painter<'_> {
         let is_pending = self.picture.now < delivery.due;
         match delivery.purpose.ending {
             Some(Ending::Ignored) if !is_pending => true,
-            Some(Ending::Counted | Ending::Lost | Ending::Unreceived) if !is_pending => false,
+            Some(Ending::Counted | Ending::Lost(_) | Ending::Unreceived) if !is_pending => false,
             _ => self.picture.rounds.is_late(delivery),
         }
     }
@@ -151,8 +154,8 @@ impl Painter<'_> {
         let due = (delivery.sent + rounds.latency).min(delivery.due);
         let share = cast::progress(self.round.shown_from.max(delivery.sent).min(due), due, now);
         match delivery.purpose.ending {
-            _ if now >= delivery.due && delivery.purpose.ending != Some(Ending::Lost) => 1.0,
-            Some(Ending::Lost) => share.min(LOSS_SHARE),
+            Some(Ending::Lost(_)) => share.min(LOSS_SHARE),
+            _ if now >= delivery.due => 1.0,
             _ if !rounds.is_late(delivery) => share,
             _ if now <= due => share.min(WAITING_SHARE),
             _ => WAITING_SHARE + (1.0 - WAITING_SHARE) * cast::progress(due, delivery.due, now),
@@ -193,7 +196,7 @@ impl Painter<'_> {
                 [start].into_iter().chain(has_waited.then(|| self.waiting_place(delivery)));
             let style = Style::stroke(self.late_color(delivery), 1.25).dashed();
             scene.path().polyline(corners.chain([at])).draw(style);
-        } else if delivery.purpose.ending == Some(Ending::Lost) {
+        } else if delivery.purpose.loss().is_some() {
             scene.line(start, at, Style::stroke(Color::Line, 1.0));
         } else {
             let color = if self.picture.followed.is_some() { Color::Gray } else { Color::Line };
@@ -209,9 +212,9 @@ impl Painter<'_> {
         let (from, to, shown) = (marked(delivery.from), marked(delivery.to), bit(value));
         let (label, symbol) = match ending {
             Some(Ending::Unreceived) => return,
-            Some(Ending::Lost) => {
+            Some(Ending::Lost(reason)) => {
                 cast::cross(scene, at);
-                (tr!("{from}'s vote to {to} is lost"), "lost-vote")
+                (loss_label(reason).to_owned(), "lost-vote")
             }
             _ if self.is_set_aside(delivery) && self.share(delivery) >= WAITING_SHARE => {
                 glyph::late_vote(scene, at, radius, (value, self.late_color(delivery)));

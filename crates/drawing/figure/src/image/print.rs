@@ -4,7 +4,7 @@ use super::{PrintedLink, append_scene, footer, replay_url, scene_to_svg};
 use crate::panes::{Pane, SUMMARY};
 use crate::sketch::Medium;
 use crate::{Figure, Frame, MAIN_VIEW};
-use scene::{Color, Point, Rect, Scene, Style, TextStyle};
+use scene::{Color, Playback, Point, Rect, Scene, Style, TextStyle};
 use svg::Coloring;
 
 /// The default size in CSS pixels. At a width of 12 cm, a main picture's labels are about 7 pt.
@@ -33,7 +33,7 @@ pub struct PrintOptions {
     pub legend: bool,
     /// The link to print below the picture, if any.
     pub link: Option<String>,
-    /// True for a moving frame of an animation. See [`Scene::is_playing`].
+    /// True for a moving frame of an animation. See [`Playback::is_playing`].
     pub is_playing: bool,
 }
 
@@ -148,14 +148,13 @@ pub fn print_scene(figure: &mut Figure, options: &PrintOptions) -> Scene {
     let link =
         options.link.as_deref().map(|it| PrintedLink::new(it, options.size, options.is_size_exact));
     let height = height - link.as_ref().map_or(0.0, PrintedLink::reserved_height);
-    let mut scene = Scene { print: true, is_playing: options.is_playing, ..Scene::default() };
+    let mut scene = Scene { print: true, ..Scene::default() };
     super::complete_view(figure, options.view);
     let has_title = options.is_titled(figure) && height - TITLE_HEIGHT >= TITLED_HEIGHT_MIN;
     let height = if has_title { height - TITLE_HEIGHT } else { height };
-    figure.draw_for_export(
-        Frame { width, height, view: options.view, zoom: options.zoom },
-        &mut scene,
-    );
+    let frame = Frame { width, height, view: options.view, zoom: options.zoom };
+    let play = Playback { is_playing: options.is_playing, ..Playback::PAUSED };
+    figure.export_with(frame, play, &mut scene);
     if has_title {
         scene = titled(scene, &figure.report().headline.title);
     }

@@ -10,8 +10,8 @@ use crate::curves::grid;
 use crate::{Frame, Headline, OutcomeKind, Tone};
 use i18n::tr;
 use machine::Time;
-use scene::{Ghosts, Scene};
-use std::cell::OnceCell;
+use scene::{Ghosts, Playback, Scene};
+use std::cell::{OnceCell, RefCell};
 
 /// The outcome before the reader's last change.
 #[derive(Default)]
@@ -27,7 +27,7 @@ pub struct Comparison {
     /// The time of the new result.
     result_at: Time,
     /// The earlier values and scales of the picture.
-    pub ghosts: Ghosts,
+    pub ghosts: RefCell<Ghosts>,
 }
 
 impl Figure {
@@ -42,7 +42,7 @@ impl Figure {
             let result = self.is_judged.then(|| self.result_from(at)).flatten();
             comparison.title = result.map(|(_, headline)| headline.title);
             comparison.baseline = self.baseline(at);
-            comparison.ghosts.start_comparison();
+            comparison.ghosts.get_mut().start_comparison();
         }
         Comparison { slider, unchanged: OnceCell::new(), ..comparison }
     }
@@ -82,9 +82,14 @@ impl Figure {
 
     /// Like [`Figure::draw`], but without ghosts and tabs, so that the picture depends only on its link.
     pub fn draw_for_export(&mut self, frame: Frame, into: &mut Scene) {
+        self.export_with(frame, Playback::PAUSED, into);
+    }
+
+    /// Like [`Figure::draw_for_export`], for any state of the playback.
+    pub(crate) fn export_with(&mut self, frame: Frame, play: Playback<'_>, into: &mut Scene) {
         let comparison = std::mem::take(&mut self.comparison);
         let has_tabs = std::mem::replace(&mut self.pane_state.has_tabs, false);
-        self.draw(frame, into);
+        self.draw_with(frame, play, into);
         (self.comparison, self.pane_state.has_tabs) = (comparison, has_tabs);
     }
 }

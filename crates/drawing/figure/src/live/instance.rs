@@ -13,7 +13,7 @@ use crate::{Mark, Milestone, WorkItems};
 use i18n::tr;
 use machine::Time;
 use params::Warning;
-use scene::Scene;
+use scene::{Playback, Scene};
 use sim::{INPUTS_MAX, NodeNames};
 use std::any::Any;
 
@@ -55,7 +55,7 @@ pub trait Instance: Any {
     fn work_items(&mut self) -> Option<&mut dyn WorkItems>;
     fn change_view(&mut self, code: &str) -> Result<(), String>;
     fn on_intervention(&mut self);
-    fn draw(&mut self, frame: Frame, into: &mut Scene);
+    fn draw(&mut self, frame: Frame, play: Playback<'_>, into: &mut Scene);
     fn milestones(&self, now: Time) -> Vec<Milestone>;
     fn intervention_marks(&self, now: Time) -> Vec<Mark>;
 
@@ -236,9 +236,9 @@ impl<D: Diagram> Instance for TypedInstance<D> {
         self.diagram.on_intervention();
     }
 
-    fn draw(&mut self, frame: Frame, into: &mut Scene) {
+    fn draw(&mut self, frame: Frame, play: Playback<'_>, into: &mut Scene) {
         let at = RunAt { params: &self.params, run: &self.run, now: self.run.now() };
-        self.diagram.draw(at, frame, into);
+        self.diagram.draw(at, frame, play, into);
     }
 
     fn milestones(&self, now: Time) -> Vec<Milestone> {

@@ -9,27 +9,41 @@ use crate::target::FocusTarget;
 use crate::{Frame, Narration, RunTarget};
 use i18n::tr;
 use machine::Time;
-use scene::{Beat, Scene, Target, TextStyle};
+use scene::{Beat, DrawnNetwork, Playback, Scene, Target, TextStyle};
+use std::cell::RefCell;
 
 /// The height of the sentence that replaces a sketch.
 const NOTICE_HEIGHT: f32 = 96.0;
 
 impl Figure {
-    /// Clears `into` and draws the run at the playhead.
+    /// Clears `into` and draws the run at the playhead, as a paused picture.
     pub fn draw(&mut self, frame: Frame, into: &mut Scene) {
+        self.draw_with(frame, Playback::PAUSED, into);
+    }
+
+    /// Returns the state that each network in a paused picture shows, for tests.
+    pub fn drawn_networks(&mut self, frame: Frame) -> Vec<DrawnNetwork> {
+        let networks = RefCell::default();
+        let play = Playback { networks: Some(&networks), ..Playback::PAUSED };
+        self.draw_with(frame, play, &mut Scene::default());
+        networks.into_inner()
+    }
+
+    /// Like [`Figure::draw`], for any state of the playback. The figure adds its beat and its ghosts.
+    pub fn draw_with(&mut self, frame: Frame, play: Playback<'_>, into: &mut Scene) {
         let (scale, panes) = self.place_panes(frame);
         self.pane_state.scale = scale;
         let Frame { width, height, .. } = frame;
         into.clear(width / scale, height / scale);
         into.panes = panes;
-        self.draw_view(Frame { width: into.width, height: into.height, ..frame }, into);
+        self.draw_view(Frame { width: into.width, height: into.height, ..frame }, play, into);
         if scale < 1.0 {
             scene::scale_scene(into, scale);
             (into.width, into.height) = (width, height);
         }
     }
 
-    fn draw_view(&mut self, frame: Frame, into: &mut Scene) {
+    fn draw_view(&mut self, frame: Frame, play: Playback<'_>, into: &mut Scene) {
         self.shows_curve = self.entry.is_many_runs(frame.view);
         self.shows_sketch = self.entry.is_sketch(frame.view);
         if self.shows_curve {
@@ -49,10 +63,8 @@ impl Figure {
             into.names.extend_from_slice(self.names.pairs());
             into.labels.extend_from_slice(self.names.labels());
             into.highlights.clone_from(&self.highlights);
-            into.beat = self.beat(into.is_playing);
-            into.ghosts = std::mem::take(&mut self.comparison.ghosts);
-            self.instance.draw(frame, into);
-            self.comparison.ghosts = std::mem::take(&mut into.ghosts);
+            let (beat, ghosts) = (&self.beat(play.is_playing), Some(&self.comparison.ghosts));
+            self.instance.draw(frame, Playback { beat, ghosts, ..play }, into);
             self.names.apply_to_scene(into);
         }
         let targets: Vec<Target> = self.highlights.iter().map(|it| self.resolved(it)).collect();
@@ -60,7 +72,7 @@ impl Figure {
     }
 
     /// Returns the emphasis at the playhead. A run has none until it is computed.
-    fn beat(&self, is_playing: bool) -> Beat {
+    pub fn beat(&self, is_playing: bool) -> Beat {
         if !self.is_judged {
             return Beat::default();
         }

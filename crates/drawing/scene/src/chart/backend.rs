@@ -225,6 +225,7 @@ impl DrawingBackend for SceneBackend<'_> {
 mod tests {
     use super::*;
     use crate::item::Item;
+    use crate::validate::Validate;
     use plotters::element::{Circle, PathElement, Polygon};
 
     #[test]

@@ -236,6 +236,7 @@ fn alpha(class: usize, classes: usize) -> u8 {
 mod tests {
     use super::*;
     use crate::item::Item;
+    use crate::validate::Validate;
 
     fn drawn(values: &[Option<f64>], width: f32) -> Scene {
         let columns = Axis::named("loss", ["0 %", "2 %", "10 %"].map(str::to_owned));

@@ -4,6 +4,7 @@ use super::{Axis, Cell, HeatMap, LineChart, Rule, Sample, Series, SeriesStyle};
 use crate::item::{Color, Item, Rect, Scene, SeriesId, Shape};
 use crate::metrics::text_width;
 use crate::target::Target;
+use crate::validate::Validate;
 
 fn samples(ys: &[Option<f64>]) -> Vec<Sample> {
     let sample = |(at, y): (usize, &Option<f64>)| Sample {

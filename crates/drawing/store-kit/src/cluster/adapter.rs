@@ -3,13 +3,15 @@
 //! Most methods forward to the specific diagram, to the [`ClusterMonitor`], which implements the
 //! shared behaviour, or to both. An argument `at` bundles the parameters, the run and a time.
 
-use super::config::Run;
+use super::config::{Run, names};
 use super::diagram::{ClusterAt, ClusterDiagram, DrawContext};
 use super::legend::LEGEND;
 use super::menu;
 use super::monitor::{ClusterMonitor, VIEWS};
 use super::report::{CONVERGED, ClusterReport};
 use super::setback;
+use super::trace::ClusterWording;
+use diagram_kit::trace::Tracer;
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, Sampling, TimeJump};
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::knowledge::{Incomparable, Knowledge};
@@ -25,7 +27,7 @@ use machine::Time;
 use params::Warning;
 use protocols::store::client::Server;
 use protocols::store::client::{ClientNote, Op, Outcome};
-use scene::{Point, Scene, Target};
+use scene::{Playback, Point, Scene, Target};
 use sim::{Input, Intervention, NodeNames};
 
 /// Returns a catalogue entry with the views, legend, gesture and properties that all diagrams of a
@@ -105,10 +107,6 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
         C::propagate_change(before, after);
     }
 
-    fn follow_control(before: &C::Params, after: &mut C::Params) {
-        C::follow_control(before, after);
-    }
-
     fn follow_script(opened: &C::Params, present: &C::Params, ev: &str) -> String {
         C::follow_script(opened, present, ev)
     }
@@ -182,8 +180,9 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
         C::intervention_label(Self::notation(params), &input.intervention)
     }
 
-    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
-        let context = DrawContext { params: at.params, run: at.run, monitor: &mut self.monitor };
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, play: Playback<'_>, scene: &mut Scene) {
+        let RunAt { params, run, .. } = at;
+        let context = DrawContext { params, run, monitor: &mut self.monitor, play };
         self.specific.draw(context, frame, scene);
     }
 
@@ -276,7 +275,7 @@ impl<C: ClusterDiagram> Account for Query<'_, C> {
         } else {
             figure::linking::EXPORTS.require();
         }
-        super::monitor::trace(self.at.run, emit);
+        self.at.run.replay(&mut Tracer(ClusterWording(names(self.at.run)), emit));
     }
 
     fn merged_verdicts(&self) -> Vec<Verdict> {
@@ -294,7 +293,7 @@ impl<C: ClusterDiagram> Account for Query<'_, C> {
 
     fn history(&self) -> Vec<figure::HistoryEvent> {
         figure::linking::EXPORTS.require();
-        self.diagram.monitor.history(self.at.run)
+        super::history::history(&self.diagram.report(self.at))
     }
 }
 
@@ -319,12 +318,12 @@ impl<C: ClusterDiagram> Objects for Query<'_, C> {
     }
 
     fn menu(&self, target: &Target) -> Vec<MenuItem> {
-        let at = self.at;
+        let (at, selected) = (self.at, self.diagram.monitor.selected());
         let mut items = self.diagram.specific.menu(at.params, target);
         items.extend(C::server_commands(at.run, target).unwrap_or_default());
-        items.extend(self.diagram.monitor.menu(at.run, target));
+        items.extend(menu::items_for(at.run, selected, target));
         if !C::HAS_PARTITION_BUTTON
-            && let Some(partition) = self.diagram.monitor.partition_button(at.run)
+            && let Some(partition) = menu::partition_button(at.run, selected)
         {
             menu::hide_button(&mut items, target, partition);
         }

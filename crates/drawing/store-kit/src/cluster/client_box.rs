@@ -1,7 +1,6 @@
 //! A store's client in a picture, with its name and its latest operation.
 
 use crate::cluster::{ClientOperation, SHOWN_KEY, newest_value, text};
-use diagram_kit::cast::{Client, Status};
 use diagram_kit::network::{Actor, Body, ClientBody};
 use diagram_kit::parts::text::attributes;
 use figure::RunTarget;
@@ -9,7 +8,7 @@ use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome, Value};
-use scene::{Color, Rect, Scene};
+use scene::{Color, Rect};
 
 /// Returns a client's latest operation as of `now`.
 pub fn latest_operation(
@@ -92,13 +91,5 @@ impl ClientBox {
         let body = Body::Client(ClientBody { room, captions, outcome, color: self.color });
         let (target, name) = (RunTarget::Process(names[1]).into(), names[0].to_owned());
         Actor { id, target, name, label, symbol: "client", body }
-    }
-
-    /// Draws the client into `room`. `names` has its name, and the id that replaces a long name.
-    pub fn draw(&self, scene: &mut Scene, room: Rect, names: [&str; 2]) {
-        let target = RunTarget::Process(names[1]).into();
-        let outcome = &self.activity.each_ref().map(String::as_str);
-        Client { target, names: &names, outcome, color: self.color, status: Status::Running }
-            .draw(scene, room);
     }
 }

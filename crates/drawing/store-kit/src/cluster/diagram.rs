@@ -24,7 +24,7 @@ use figure::{Action, Cue, Entry, Frame, MenuItem, Metric, TextAlternative, Verdi
 use machine::NodeSet;
 use params::{Parameters, Warning};
 use protocols::store::client::Outcome as ClientOutcome;
-use scene::{Point, Scene, Target};
+use scene::{Color, Playback, Point, Rect, Scene, Style, Target};
 use sim::{Input, Intervention, NodeNames};
 
 /// The parts that are specific to one diagram of a replicated store. The implementing value holds
@@ -69,12 +69,8 @@ pub trait ClusterDiagram: Default + 'static {
         let _ = (before, after);
     }
 
-    /// Completes a change that a reader made with a control. See [`Diagram::follow_control`].
-    fn follow_control(before: &Self::Params, after: &mut Self::Params) {
-        let _ = (before, after);
-    }
-
-    /// Adapts the steps of a script to such a change. See [`Diagram::follow_script`].
+    /// Adapts the steps of a script to a change that a reader made with a control.
+    /// See [`Diagram::follow_script`].
     fn follow_script(opened: &Self::Params, present: &Self::Params, ev: &str) -> String {
         let _ = (opened, present);
         ev.to_owned()
@@ -235,8 +231,9 @@ pub trait ClusterDiagram: Default + 'static {
     }
 
     /// Draws the view that `frame` requests.
-    fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
-        context.monitor.draw(context.run, frame, scene);
+    fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
+        scene.rect(scene.bounds(), 0.0, Style::fill(Color::Surface));
+        context.draw_view(frame.view, scene.bounds(), frame.zoom, scene);
     }
 
     /// Returns the full description of one of the diagram's own targets.
@@ -342,4 +339,13 @@ pub struct DrawContext<'a, C: ClusterDiagram> {
     pub run: &'a Run<C::Store>,
     /// The monitor, which holds the state at the playhead and draws the shared views.
     pub monitor: &'a mut ClusterMonitor,
+    /// The state of the playback.
+    pub play: Playback<'a>,
+}
+
+impl<C: ClusterDiagram> DrawContext<'_, C> {
+    /// Draws a [`shared_view`](crate::cluster::shared_view) of the run into `area`.
+    pub fn draw_view(&mut self, view: usize, area: Rect, zoom: f32, scene: &mut Scene) {
+        self.monitor.draw_view(self.run, (view, area, zoom), self.play, scene);
+    }
 }

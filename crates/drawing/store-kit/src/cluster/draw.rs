@@ -24,12 +24,12 @@ use super::snapshot::{ProcessStatus, ProcessView, Snapshot};
 use super::store::{MessageKind, Role, message_symbol};
 use diagram_kit::cast;
 use diagram_kit::lanes::MessageStyle;
-use figure::{Frame, RunTarget};
+use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::Value;
 use protocols::store::reason::Source;
-use scene::{Color, Point, Rect, Scene, Shape, Style, Target};
+use scene::{Color, Playback, Point, Rect, Scene, Shape, Style, Target};
 use sim::NodeNames;
 
 pub use entries::draw_log_sample;
@@ -73,7 +73,13 @@ pub struct ViewInput<'a> {
 impl ViewInput<'_> {
     /// Draws a [`shared_view`] into `area`. Returns the layout if the view is the cluster, which is
     /// also the fallback for an unknown index.
-    pub fn draw_view(&self, view: usize, area: Rect, scene: &mut Scene) -> Option<Layout> {
+    pub fn draw_view(
+        &self,
+        view: usize,
+        area: Rect,
+        play: Playback<'_>,
+        scene: &mut Scene,
+    ) -> Option<Layout> {
         match view {
             shared_view::MESSAGES => lanes::draw(self, area, scene),
             shared_view::HISTORY => {
@@ -83,30 +89,23 @@ impl ViewInput<'_> {
             _ => {
                 let body = draw_title(scene, area, tr!("CLUSTER"));
                 if area.covers(scene.bounds()) {
-                    return Some(self.draw_with_history(body, scene));
+                    return Some(self.draw_with_history(body, play, scene));
                 }
-                return Some(large_cluster::draw(self, body, scene));
+                return Some(large_cluster::draw(self, body, play, scene));
             }
         }
         None
     }
 
     /// Draws the cluster above the strip of its clients' operations, and returns its layout.
-    fn draw_with_history(&self, area: Rect, scene: &mut Scene) -> Layout {
+    fn draw_with_history(&self, area: Rect, play: Playback<'_>, scene: &mut Scene) -> Layout {
         let clients = self.snapshot.nodes.len() - self.snapshot.servers;
         let height = if clients > 0 { strip::height(clients, area.h) } else { 0.0 };
         let (top, bottom) = area.split_top(area.h - height);
         if clients > 0 {
             strip::draw(self, bottom, scene);
         }
-        large_cluster::draw(self, top, scene)
-    }
-
-    /// Draws the view that `frame` requests. Returns the layout if that is the cluster.
-    pub fn draw(&self, frame: Frame, scene: &mut Scene) -> Option<Layout> {
-        let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
-        scene.rect(canvas, 0.0, Style::fill(Color::Surface));
-        self.draw_view(frame.view, canvas, scene)
+        large_cluster::draw(self, top, play, scene)
     }
 
     /// Returns the time at which a cache answered a client's latest request up to `now`, if one did.

@@ -7,7 +7,7 @@ use super::report::ClusterReport;
 use super::store::ObservableStore;
 use diagram_kit::cast::Node;
 use machine::NodeSet;
-use scene::{Rect, Scene};
+use scene::{Playback, Rect, Scene};
 
 impl ClusterReport<'_> {
     /// Returns the groups of replicas that the run's partitions do not split, from left to right.
@@ -44,9 +44,10 @@ impl ClusterMonitor {
         &mut self,
         run: &Run<S>,
         area: Rect,
+        play: Playback<'_>,
         scene: &mut Scene,
     ) {
         self.layout =
-            self.with_view_input(run, 1.0, |input| large_cluster::draw(input, area, scene));
+            self.with_view_input(run, 1.0, |input| large_cluster::draw(input, area, play, scene));
     }
 }

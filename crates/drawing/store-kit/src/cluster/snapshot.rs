@@ -7,7 +7,7 @@ use diagram_kit::network::{self, Transit};
 use figure::RunTarget;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Process, ProcessDisk, Timer, Value};
-use scene::Scene;
+use scene::Beat;
 use sim::{BlockedLinks, LossReason, ProcessState};
 
 /// The state of a cluster at one time.
@@ -105,17 +105,17 @@ impl Snapshot {
         self.messages().map(|(it, kind)| Transit { role: role_of(&it, kind), ..it }).collect()
     }
 
-    /// Returns the [`Self::transits`] that are not routine, and the key messages of the scene. Those
+    /// Returns the [`Self::transits`] that are not routine, and the key messages of `beat`. Those
     /// that `has_token` rejects are faint dots.
     pub fn notable_transits(
         &self,
-        scene: &Scene,
+        beat: &Beat,
         has_token: &dyn Fn(&Transit, MessageKind) -> bool,
     ) -> Vec<Transit> {
         let is_notable = |(it, kind): &(Transit, MessageKind)| {
             (it.loss.is_some() || it.ended > self.at)
                 && (!self.is_routine(*kind, it.ends, it.sent)
-                    || scene.beat.key_messages.contains(&RunTarget::Message(it.id).into()))
+                    || beat.is_key(RunTarget::Message(it.id)))
         };
         let with_role = |(it, kind)| match has_token(&it, kind) {
             true => Transit { role: network::Role::Followed, ..it },

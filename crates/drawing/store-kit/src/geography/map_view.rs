@@ -19,7 +19,7 @@ use geo::Coordinates;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
+use scene::{Beat, Color, Hit, Playback, Point, Rect, Scene, Style, TextStyle};
 
 /// The legend symbols that the map adds to those of the cluster views.
 pub const LEGEND: &[LegendSymbol] = &[
@@ -61,7 +61,7 @@ pub struct MapView<'a, S: ObservableStore> {
 
 impl<S: ObservableStore> MapView<'_, S> {
     /// Draws the map into `area`. Returns false, and draws nothing, if a region has no coordinates.
-    pub fn draw(&self, area: Rect, scene: &mut Scene) -> bool {
+    pub fn draw(&self, area: Rect, play: Playback<'_>, scene: &mut Scene) -> bool {
         let (sites, narrow, is_full) = (self.sites, area.is_narrow(), area.h >= FULL_HEIGHT);
         let regions = sites.matrix.regions();
         let locations: Vec<Coordinates> = regions.iter().filter_map(|it| it.coordinates).collect();
@@ -88,7 +88,7 @@ impl<S: ObservableStore> MapView<'_, S> {
         // Under steady traffic, the client is already busy with a later request than the heading's.
         let blank = ClientBox { activity: Default::default(), color: Color::Muted };
         let traffic = Traffic {
-            messages: self.transits(scene),
+            messages: self.transits(play.beat),
             token: &|id| self.monitor.message_token(self.run, id),
             restarted: NodeSet::default(),
             own_outcome: (!self.is_scripted).then_some(&blank),
@@ -97,7 +97,7 @@ impl<S: ObservableStore> MapView<'_, S> {
         let unused: Vec<usize> = (0..regions.len()).filter(is_unused).collect();
         marks.extend(unused.iter().map(|region| points[*region]));
         let mut boundaries = Vec::new();
-        pins.draw((self.run, self.monitor), traffic, scene, &mut |network, scene| {
+        pins.draw((self.run, self.monitor, play), traffic, scene, &mut |network, scene| {
             boundaries = network.boundaries();
             marks.extend(self.draw_blocked_request(&trip, network, scene));
             let mut room =
@@ -343,7 +343,7 @@ impl<S: ObservableStore> MapView<'_, S> {
     }
 
     /// Returns the messages between regions, except routine ones. The reader's get tokens first.
-    fn transits(&self, scene: &Scene) -> Vec<Transit> {
+    fn transits(&self, beat: &Beat) -> Vec<Transit> {
         let (snapshot, home) =
             (self.monitor.snapshot(), self.sites.home(self.sites.own_client_index));
         let mut tokens: Vec<_> = snapshot.in_flight.iter().collect();
@@ -356,7 +356,7 @@ impl<S: ObservableStore> MapView<'_, S> {
         machine::sort_by_key(&mut tokens, |it| (it.ends.0 != home && it.ends.1 != home, it.id));
         tokens.truncate(LABELS_MAX);
         let has_token = |message: &Transit, _| tokens.iter().any(|it| it.id == message.id);
-        let mut transits = snapshot.notable_transits(scene, &has_token);
+        let mut transits = snapshot.notable_transits(beat, &has_token);
         transits.retain(|it| self.sites.is_between_regions(it.ends));
         transits
     }

@@ -30,7 +30,7 @@ pub fn draw_map<S, C: ClusterDiagram<Params = WithTexts<S, Regions>>>(
     let shows_latency = C::MAP_SHOWS_LATENCY;
     let is_scripted = C::config(context.params).clients.pace == Pace::Manual;
     let view = MapView { sites, run, monitor, map, shows_latency, is_scripted, better_leader };
-    if !view.draw(area, scene) {
-        context.monitor.draw_view(run, (shared_view::CLUSTER, area, zoom), scene);
+    if !view.draw(area, context.play, scene) {
+        context.draw_view(shared_view::CLUSTER, area, zoom, scene);
     }
 }

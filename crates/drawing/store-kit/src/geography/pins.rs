@@ -16,7 +16,7 @@ use figure::names::node;
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use scene::metrics::text_width;
-use scene::{Color, Point, Rect, Scene, Style, TextStyle, number};
+use scene::{Color, Playback, Point, Rect, Scene, Style, TextStyle, number};
 
 /// The colour of the messages that a request waits for.
 pub const ROUTE: Color = Color::Cyan;
@@ -95,7 +95,7 @@ impl<'a> Pins<'a> {
     /// `annotate` adds the names and the marks of a picture.
     pub fn draw<S: ObservableStore>(
         &self,
-        (run, monitor): (&Run<S>, &ClusterMonitor),
+        (run, monitor, play): (&Run<S>, &ClusterMonitor, Playback<'_>),
         mut traffic: Traffic<'_>,
         scene: &mut Scene,
         annotate: &mut dyn FnMut(&Network<'_>, &mut Scene),
@@ -116,23 +116,27 @@ impl<'a> Pins<'a> {
             message.ends = (from, to);
             // A lost token needs a line, which shows where it was going.
             let is_new = from != to && !links.contains(&(from, to)) && !links.contains(&(to, from));
-            if message.loss.is_some() && message.role == Followed && message.sent <= report.now && is_new {
+            if message.loss.is_some()
+                && message.role == Followed
+                && message.sent <= report.now
+                && is_new
+            {
                 links.push((from, to));
             }
         }
         traffic.messages.retain(|it| it.ends.0 != it.ends.1);
-        let change = report.record.connectivity_at(report.now);
         let network = Network {
             now: report.now,
             area: self.area.inset(0.0, 3.0),
             actors,
             links,
             is_blocked: &|from, to| snapshot.blocked_links.is_blocked(from, to),
-            changed_at: change.map_or(Time::ZERO, |it| it.at),
+            changed_at: report.record.connectivity_at(report.now).at,
             messages: traffic.messages,
             token: traffic.token,
             names_partition: true,
             is_main_run: true,
+            play,
         };
         network.draw(scene, &mut |scene| {
             monitor.mark_servers(run, circles, scene);

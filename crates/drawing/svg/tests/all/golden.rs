@@ -1,5 +1,6 @@
 //! Compares SVG output with the files in `tests/golden`. `UPDATE=1` rewrites them.
 
+use scene_checks::Validate;
 use std::path::Path;
 use std::{env, fs};
 

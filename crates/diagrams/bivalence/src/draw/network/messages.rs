@@ -166,8 +166,8 @@ impl Painter<'_> {
             self.notes.push((body, tr!("too late").to_owned(), TEXT.bold().muted()));
         }
         // While the caption supposes that a message arrives, an empty ring takes its way.
-        if let Some(valency) = self.picture.supposed_valency(scene)
-            && scene.beat.actors.contains(&target)
+        if let Some(valency) = self.picture.supposed_valency()
+            && self.picture.play.beat.actors.contains(&target)
         {
             let style = Style::stroke(glyph::of(valency).1, 2.5).dashed();
             scene.circle(at.lerp(end, self.picture.motion.choice), MESSAGE_RADIUS + 2.0, style);

@@ -5,7 +5,7 @@ use crate::draw::cell;
 use crate::painting::Paint;
 use crate::wall::{PaintedWall, WallKind, WallTarget, text};
 use i18n::tr;
-use scene::{Color, Hit, Rect, Scene, Shape, Style, TEXT};
+use scene::{Color, Glide, Hit, Rect, Scene, Shape, Style, TEXT};
 
 /// The heights of the row, and of the buttons' own row below a narrow wall.
 const ROW: f32 = 76.0;
@@ -33,7 +33,7 @@ pub fn height(painted: &PaintedWall<'_>, is_wide: bool, is_print: bool) -> f32 {
 }
 
 /// Draws the footer.
-pub fn draw(painted: &PaintedWall<'_>, area: Rect, is_wide: bool, scene: &mut Scene) {
+pub fn draw(painted: &PaintedWall<'_>, area: Rect, is_wide: bool, glide: Glide, scene: &mut Scene) {
     let buttons = if scene.print { Vec::new() } else { text::buttons(painted.wall.kind) };
     let (mut row, below) = area.split_top(ROW);
     row = row.split_top(8.0).1;
@@ -43,7 +43,7 @@ pub fn draw(painted: &PaintedWall<'_>, area: Rect, is_wide: bool, scene: &mut Sc
         (row, places) = (Rect { w: left.w - 8.0, ..left }, right.split_top(right.h / 2.0).into());
     }
     if let Some(run) = painted.paintings.run {
-        nodes::lanes(painted, run, row, scene);
+        nodes::lanes(painted, run, row, glide, scene);
     } else if painted.wall.kind == WallKind::TwoRounds {
         let note = tr!("Each node also reports what it heard in the first round. The paint shows \
                         FloodMin's decisions.");

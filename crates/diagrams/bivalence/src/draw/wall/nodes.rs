@@ -6,7 +6,7 @@ use crate::wall::{PaintedWall, text};
 use figure::names::node::marked;
 use i18n::tr;
 use machine::NodeId;
-use scene::{Color, HAIRLINE, Point, Rect, Scene, Style, TEXT, TextStyle, tokens};
+use scene::{Color, Glide, HAIRLINE, Point, Rect, Scene, Style, TEXT, TextStyle, tokens};
 
 /// The radius of a small node.
 const RADIUS: f32 = 10.0;
@@ -114,8 +114,8 @@ pub fn triangle(
 }
 
 /// Plays a run from left to right: the proposals, the messages and the painted decisions.
-pub fn lanes(painted: &PaintedWall<'_>, index: usize, area: Rect, scene: &mut Scene) {
-    let (wall, progress) = (painted.wall, (1.0 - scene.glide.change) / TRAVEL);
+pub fn lanes(painted: &PaintedWall<'_>, index: usize, area: Rect, glide: Glide, scene: &mut Scene) {
+    let (wall, progress) = (painted.wall, (1.0 - glide.change) / TRAVEL);
     let run = &wall.runs[index];
     let (title, area) = area.centered(area.w.min(480.0), area.h).split_left(56.0);
     scene.fit_text(title, &[&tr!("Run {number}", number = index + 1)], TEXT.bold());

@@ -1,6 +1,6 @@
 //! The rules that tie each sentence of a narration to the main picture.
 
-use crate::first_screen::{PAGE_SIZES, draw_tabs};
+use crate::first_screen::{PAGE_SIZES, draw_tabs, networks_in_tabs};
 use figure::narration::KEY_MESSAGE_MS;
 use figure::{Cue, Figure, KeyMessage};
 use machine::Time;
@@ -74,8 +74,10 @@ pub fn problems(figure: &mut Figure) -> Vec<String> {
     let mut problems = Vec::new();
     // A run of no steps, such as one that waits for the reader, has no message to show.
     // Neither has a limit of `layers` that no small run fits, for which the picture draws no network.
-    let has_run = figure.entry().id != "layers"
-        || draw(figure, end, SIZES[0]).iter().any(|scene| !scene.networks.is_empty());
+    let has_run = figure.entry().id != "layers" || {
+        figure.seek(end);
+        !networks_in_tabs(figure, SIZES[0]).is_empty()
+    };
     if end > Time::ZERO && has_run && narration.cues.iter().all(|cue| cue.key_messages.is_empty()) {
         problems.push("no cue has a key message".to_owned());
     }

@@ -72,7 +72,8 @@ impl Timeline<'_> {
         // A narrow picture needs the space above its first lane for notes.
         let is_above = replica == self.replicas[0] && !scene.is_narrow();
         let sides: &[Side] = if is_above { &[Side::Above, Side::Below] } else { &[Side::Below] };
-        if !node.draw_name(scene, ring, sides, &|text| self.has_room(body, text)) {
+        let beat = self.picture.context.play.beat;
+        if !node.draw_name(scene, ring, sides, beat, &|text| self.has_room(body, text)) {
             scene.report_dropped(&[&name]);
         }
         scene.add_hit(Hit::new(node.target, replica_label(replica), body));
@@ -103,7 +104,8 @@ impl Timeline<'_> {
             node
         };
         node_body(scene, body, &node.value, node.status);
-        if !node.draw_name(scene, body, &[Side::Below], &|text| self.has_room(body, text)) {
+        let beat = self.picture.context.play.beat;
+        if !node.draw_name(scene, body, &[Side::Below], beat, &|text| self.has_room(body, text)) {
             // A long name is wrapped or shortened.
             let below =
                 Rect::new(row.x - head_width, body.bottom(), head_width, self.pitch - row.h);

@@ -49,7 +49,7 @@ impl Timeline<'_> {
                         Fill::Pale,
                     )
                 }
-                _ if scene.beat.key_messages.contains(&target) => {
+                _ if context.play.beat.key_messages.contains(&target) => {
                     context.monitor.message_token(context.run, id)
                 }
                 _ => continue,
@@ -64,7 +64,7 @@ impl Timeline<'_> {
             let (share, message) =
                 (progress(flight.sent, flight.apparent_due(now), now), Message { target, value });
             let rect = match context.params.clients.pace {
-                Pace::Manual => message.draw(scene, (from, to), share),
+                Pace::Manual => message.draw(scene, (from, to), share, context.play.beat),
                 _ => faint_dot(scene, from.lerp(to, share)),
             };
             scene.add_hit(Hit::pointer_only(message.target, message.value.text, rect));

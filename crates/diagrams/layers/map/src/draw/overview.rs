@@ -18,7 +18,7 @@ use layers_shared::target::LayersTarget;
 use scene::label::try_fit;
 use scene::layout::Span::Share;
 use scene::metrics::text_width;
-use scene::{Color, Hit, Point, Rect, Scene, Style};
+use scene::{Color, Hit, Playback, Point, Rect, Scene, Style};
 
 /// The width of a band's title, and the height of a band that has its title above the boxes.
 const TITLE_WIDTH: f32 = 66.0;
@@ -60,10 +60,10 @@ pub const PANES: &[Pane] = &[
 
 impl MapView<'_> {
     /// Draws the chosen panes. `earlier` holds the settings before the last change.
-    pub fn draw_main(&self, earlier: &Settings, scene: &mut Scene) {
+    pub fn draw_main(&self, earlier: &Settings, play: Playback<'_>, scene: &mut Scene) {
         let demonstration = self.route.demonstration(self.params);
         let mut circuit = Circuit::new(self, scene);
-        (circuit.change, circuit.is_down) = ((earlier, scene.glide.change), true);
+        (circuit.change, circuit.is_down) = ((earlier, play.glide.change), true);
         // Print cannot play one run after the other.
         let has_all_runs = scene.print && scene.pane(STAGE.id).is_some_and(|it| it.h >= 330.0);
         let acts = match demonstration.act_at(self.now) {
@@ -99,7 +99,7 @@ impl MapView<'_> {
             } else {
                 for (row, act) in acts.iter().enumerate() {
                     let room = pane.area.row(row, acts.len(), 10.0);
-                    stage::draw(self.params, act, demonstration.time(self.now), room, scene);
+                    stage::draw(self.params, act, demonstration.time(self.now), room, play, scene);
                 }
             }
         });

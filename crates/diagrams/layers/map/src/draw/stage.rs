@@ -17,7 +17,7 @@ use i18n::tr;
 use layers_shared::target::LayersTarget;
 use machine::{NodeId, Time};
 use scene::label::try_fit;
-use scene::{Color, Hit, Point, Rect, Scene};
+use scene::{Color, Hit, Playback, Point, Rect, Scene};
 
 /// The height of a line of text above or below a node.
 const LINE_HEIGHT: f32 = 18.0;
@@ -32,7 +32,14 @@ struct Stage<'a> {
 }
 
 /// Draws an act at `now`, under the name of its protocol.
-pub fn draw(params: &Settings, act: &Act, now: Time, area: Rect, scene: &mut Scene) {
+pub fn draw(
+    params: &Settings,
+    act: &Act,
+    now: Time,
+    area: Rect,
+    play: Playback<'_>,
+    scene: &mut Scene,
+) {
     let (protocol, sketch) = (act.branch[2], &act.preview.sketch);
     let (name, now) = (title(protocol), now.max(sketch.start));
     let heading = tr!("One run of {name}");
@@ -48,7 +55,7 @@ pub fn draw(params: &Settings, act: &Act, now: Time, area: Rect, scene: &mut Sce
     }
     let body = body.centered(body.w.min(620.0), body.h.min(330.0));
     Stage::new(sketch, body, cast::node_radius(scene, body.h.min(body.w * 0.56) / 8.0))
-        .draw(now, scene);
+        .draw(now, play, scene);
 }
 
 /// Returns the id of a message.
@@ -93,7 +100,7 @@ impl<'a> Stage<'a> {
         Self { sketch, area, radius, places }
     }
 
-    fn draw(&self, now: Time, scene: &mut Scene) {
+    fn draw(&self, now: Time, play: Playback<'_>, scene: &mut Scene) {
         let (sketch, id) = (self.sketch, |index: usize| NodeId(index as u8));
         let links = sketch.actors.iter().enumerate().flat_map(|(index, actor)| {
             let others = (0..index).filter(|it| actor.home.is_none_or(|home| home == *it));
@@ -127,12 +134,13 @@ impl<'a> Stage<'a> {
             },
             names_partition: true,
             is_main_run: true,
+            play,
         };
         let earlier_hits = std::mem::take(&mut scene.hits);
         network.draw(scene, &mut |scene| {
             (0..sketch.node_count()).for_each(|index| self.draw_remark(index, now, scene));
         });
-        scene.networks.last_mut().into_iter().for_each(|it| it.is_recording = true);
+        play.amend_record(|it| it.is_recording = true);
         // A recorded example offers no actions, and the legend is about the map.
         for hit in &mut scene.hits {
             (hit.focusable, hit.symbol) = (false, "");

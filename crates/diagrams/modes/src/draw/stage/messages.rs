@@ -9,7 +9,7 @@ use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::modes::Mode;
-use scene::{Color, Scene};
+use scene::Color;
 use sim::LossReason;
 use store_kit::cluster::client_box::latest_operation;
 use store_kit::cluster::{LoggedMessage, MessageKind, Purpose};
@@ -67,9 +67,9 @@ impl Stage<'_> {
 
     /// Returns the messages for the painter. A script's picture leaves out the heartbeats that
     /// arrive at replicas without a visible timer.
-    pub(super) fn messages(&self, scene: &Scene) -> Vec<Transit> {
+    pub(super) fn messages(&self) -> Vec<Transit> {
         let (report, snapshot) = (&self.picture.report, self.picture.monitor.snapshot());
-        let is_key = |id| scene.beat.key_messages.contains(&RunTarget::Message(id).into());
+        let is_key = |id| self.picture.play.beat.is_key(RunTarget::Message(id));
         let has_request =
             snapshot.in_flight.iter().any(|it| it.kind != MessageKind::Heartbeat && is_key(it.id));
         let mut messages = snapshot.transits(&|it, kind| {

@@ -7,7 +7,6 @@
 use super::zones::ZoneLayout;
 use super::{Layout, ViewInput};
 use crate::cluster::LoggedMessage;
-use crate::cluster::analysis::connectivity_at;
 use diagram_kit::cast;
 use diagram_kit::network::Network;
 use diagram_kit::parts::label::{is_free, try_fit};
@@ -16,7 +15,7 @@ use figure::{RunTarget, ServerPair};
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Anchor, Hit, Point, Rect, Scene, Target};
+use scene::{Anchor, Hit, Playback, Point, Rect, Scene, Target};
 use std::cell::Cell;
 use std::cmp::Ordering;
 
@@ -42,7 +41,7 @@ pub(super) struct LargeCluster<'a> {
 }
 
 /// Draws the cluster into `area`, and returns its layout.
-pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) -> Layout {
+pub fn draw(input: &ViewInput<'_>, area: Rect, play: Playback<'_>, scene: &mut Scene) -> Layout {
     let snapshot = input.snapshot;
     // Only a store with a special server, such as a controller, needs a key.
     let has_key =
@@ -65,11 +64,12 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) -> Layout {
         actors,
         links,
         is_blocked: &|from, to| snapshot.blocked_links.is_blocked(from, to),
-        changed_at: connectivity_at(input.record, snapshot.at).at,
-        messages: view.transits(scene),
+        changed_at: input.record.connectivity_at(snapshot.at).at,
+        messages: view.transits(play.beat),
         token: &|id| view.token(id, token_count.replace(token_count.get() + 1)),
         names_partition: true,
         is_main_run: true,
+        play,
     };
     network.draw(scene, &mut |scene| {
         view.draw_titles(scene);

@@ -8,7 +8,7 @@ use diagram_kit::cast;
 use diagram_kit::network::{Role, Transit};
 use figure::RunTarget;
 use machine::NodeId;
-use scene::Scene;
+use scene::Beat;
 use sim::LossReason;
 
 /// The largest number of tokens with a text in steady traffic. People follow about four moving things.
@@ -19,7 +19,7 @@ const TOKEN_RADIUS_MIN: f32 = 9.0;
 
 impl LargeCluster<'_> {
     /// Returns the messages for the painter, each with its importance.
-    pub fn transits(&self, scene: &Scene) -> Vec<Transit> {
+    pub fn transits(&self, beat: &Beat) -> Vec<Transit> {
         let snapshot = self.input.snapshot;
         let mut transits = snapshot.transits(&|message, kind| {
             if self.is_followed(message, kind) {
@@ -36,7 +36,7 @@ impl LargeCluster<'_> {
                 && it.role == Role::Routine
                 && (self.layout.is_compact
                     || self.input.record.initial_write.is_some() && self.is_aftermath(it.id))
-                && !scene.beat.key_messages.contains(&RunTarget::Message(it.id).into())
+                && !beat.is_key(RunTarget::Message(it.id))
         };
         // The run keeps only its recent messages, but such a loss can matter for much longer.
         let lasting: Vec<Transit> = self.lasting_losses().collect();

@@ -7,12 +7,12 @@ use crate::cluster::draw::{ViewInput, server};
 use crate::cluster::store::ObservableStore;
 use diagram_kit::lanes::longest_span;
 use diagram_kit::network::Actor;
+use figure::View;
 use figure::run::Run as _;
-use figure::{Frame, View};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::Pace;
-use scene::{Point, Rect, Scene};
+use scene::{Playback, Point, Rect, Scene};
 
 /// The views that a cluster has by default: its replicas and its messages.
 pub const VIEWS: &[View] = &[
@@ -54,24 +54,16 @@ fn zoom_for_window<S: ObservableStore>(run: &Run<S>, window: Time) -> f32 {
 }
 
 impl ClusterMonitor {
-    /// Draws the view that `frame` requests.
-    pub fn draw<S: ObservableStore>(&mut self, run: &Run<S>, frame: Frame, scene: &mut Scene) {
-        if let Some(layout) =
-            self.with_view_input(run, frame.zoom, |input| input.draw(frame, scene))
-        {
-            self.layout = layout;
-        }
-    }
-
     /// Draws a [`shared_view`](crate::cluster::shared_view) into `area`.
     pub fn draw_view<S: ObservableStore>(
         &mut self,
         run: &Run<S>,
         (view, area, zoom): (usize, Rect, f32),
+        play: Playback<'_>,
         scene: &mut Scene,
     ) {
         if let Some(layout) =
-            self.with_view_input(run, zoom, |input| input.draw_view(view, area, scene))
+            self.with_view_input(run, zoom, |input| input.draw_view(view, area, play, scene))
         {
             self.layout = layout;
         }

@@ -1,13 +1,23 @@
-//! Finds text that a reader could not read, for the tests of figures.
+//! Finds text that a reader could not read.
 
-use crate::item::{Item, Point, Rect, Scene};
-use crate::validate::text_box;
+use scene::metrics::text_box;
+use scene::{Item, Point, Rect, Scene};
 
-impl Scene {
+/// The checks that the texts of a scene can be read.
+pub trait Legibility {
     /// Returns a message for each text that is smaller than `min_size` pixels, is cut off by an
     /// edge or a clip, or overlaps another text. Text that a clip hides entirely is ignored.
     #[must_use]
-    pub fn illegible_texts(&self, min_size: f32) -> Vec<String> {
+    fn illegible_texts(&self, min_size: f32) -> Vec<String>;
+
+    /// Returns a message for each text that collides with a solid object, such as a node or a
+    /// message. Either the object is painted over the text, or the text runs into a disc.
+    #[must_use]
+    fn covered_texts(&self) -> Vec<String>;
+}
+
+impl Legibility for Scene {
+    fn illegible_texts(&self, min_size: f32) -> Vec<String> {
         let mut problems = Vec::new();
         let mut clips: Vec<Rect> = Vec::new();
         let mut earlier: Vec<(&str, Rect)> = Vec::new();
@@ -43,10 +53,7 @@ impl Scene {
         problems
     }
 
-    /// Returns a message for each text that collides with a solid object, such as a node or a
-    /// message. Either the object is painted over the text, or the text runs into a disc.
-    #[must_use]
-    pub fn covered_texts(&self) -> Vec<String> {
+    fn covered_texts(&self) -> Vec<String> {
         let mut clips: Vec<Rect> = Vec::new();
         let (mut texts, mut solids) = (Vec::new(), Vec::new());
         for (order, item) in self.items.iter().enumerate() {
@@ -113,7 +120,8 @@ impl Solid {
 
 #[cfg(test)]
 mod tests {
-    use crate::{Point, Rect, Scene, TextStyle};
+    use super::Legibility;
+    use scene::{Color, Point, Rect, Scene, Style, TextStyle};
 
     fn problems(draw: impl FnOnce(&mut Scene)) -> String {
         let mut scene = Scene::default();
@@ -138,7 +146,7 @@ mod tests {
     fn a_text_may_be_inside_a_node_but_not_under_or_partly_on_one() {
         let collisions = |x, is_node_on_top| {
             let mut scene = Scene::default();
-            scene.circle(Point::new(x, 46.0), 30.0, crate::Style::fill(crate::Color::Blue));
+            scene.circle(Point::new(x, 46.0), 30.0, Style::fill(Color::Blue));
             write(30.0, 50.0, 13.0)(&mut scene);
             if is_node_on_top {
                 scene.items.reverse();
