@@ -176,7 +176,18 @@ impl ObservableStore for Raft {
     }
 
     fn convergence_goal(&self, servers: &Servers<'_, Self>) -> raft::Index {
-        running_servers(self, servers).map(|(_, state)| state.commit_index()).max().unwrap_or(0)
+        let states = || running_servers(self, servers).map(|(_, state)| state);
+        let known = states().map(State::commit_index).max().unwrap_or(0);
+        // A restart forgets the commit index. If a majority has forgotten it, only their logs show
+        // which entries may be committed.
+        let unaware_ends = || {
+            let unaware = states().filter(|it| it.commit_index() == it.disk().log().base());
+            unaware.map(|it| it.disk().log().last_index())
+        };
+        let is_on_majority = |end: &raft::Index| {
+            2 * unaware_ends().filter(|other| other >= end).count() > usize::from(self.servers)
+        };
+        unaware_ends().filter(is_on_majority).fold(known, raft::Index::max)
     }
 
     fn has_converged(&self, goal: &raft::Index, servers: &Servers<'_, Self>) -> bool {
