@@ -63,7 +63,7 @@ struct ClusterView<'a> {
 
 impl ClusterView<'_> {
     fn position(&self, node: NodeId) -> Point {
-        self.ring.slots[node.index()].at
+        self.ring.centers[node.index()]
     }
 
     /// Returns the number of live nodes that suspect a node.

@@ -8,4 +8,4 @@ mod ring;
 pub use boxes::Span;
 pub use labels::LabelRequest;
 pub use lanes::{Lanes, TimeTick};
-pub use ring::{Ring, RingSlot, ring};
+pub use ring::{Ring, ring};

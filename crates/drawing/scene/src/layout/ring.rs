@@ -3,28 +3,15 @@
 use core::f32::consts::{PI, TAU};
 
 use crate::geometry::sin_cos;
-use crate::item::{Anchor, Point, Rect};
+use crate::item::{Point, Rect};
 
 /// Nodes spaced evenly around an ellipse, clockwise from the top.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ring {
-    /// The position of each node.
-    pub slots: Vec<RingSlot>,
+    /// The centre of each node.
+    pub centers: Vec<Point>,
     /// The radius of a node in pixels. It shrinks as the number of nodes grows.
     pub radius: f32,
-    /// The interval between labelled nodes that keeps labels 14 pixels high from overlapping.
-    pub label_every: usize,
-}
-
-/// The position of a node on a ring.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct RingSlot {
-    /// The centre of the node.
-    pub at: Point,
-    /// The outward unit vector, which points to where a label or a client goes.
-    pub out: Point,
-    /// The anchor for a label in that direction.
-    pub anchor: Anchor,
 }
 
 /// Places `count` nodes on a ring, entirely inside `rect`. To leave room for labels, inset `rect`
@@ -34,12 +21,7 @@ pub fn ring(rect: Rect, count: usize) -> Ring {
     let center = rect.center();
     let half_size = rect.w.min(rect.h) / 2.0;
     if count <= 1 {
-        let slot = RingSlot { at: center, out: Point::new(0.0, -1.0), anchor: Anchor::Middle };
-        return Ring {
-            slots: vec![slot; count],
-            radius: NODE_RADIUS_MAX.min(half_size),
-            label_every: 1,
-        };
+        return Ring { centers: vec![center; count], radius: NODE_RADIUS_MAX.min(half_size) };
     }
     // The chord between neighbours is at least `2 * (half_size - radius) * half_chord` long, where
     // `half_chord` is measured on the unit circle. Solve for the radius that is `NODE_SHARE` of it.
@@ -52,22 +34,11 @@ pub fn ring(rect: Rect, count: usize) -> Ring {
         (rect.w / 2.0 - radius).min(minor_radius * ASPECT_MAX),
         (rect.h / 2.0 - radius).min(minor_radius * ASPECT_MAX),
     );
-    let slots = (0..count).map(|i| {
+    let centers = (0..count).map(|i| {
         let (sin, cos) = sin_cos(i as f32 * TAU / count as f32);
-        // A label extends away from the ring at its sides, and is centred near its top and bottom.
-        let anchor = match sin {
-            0.3.. => Anchor::Start,
-            ..-0.3 => Anchor::End,
-            _ => Anchor::Middle,
-        };
-        RingSlot { at: center.offset(rx * sin, -ry * cos), out: Point::new(sin, -cos), anchor }
+        center.offset(rx * sin, -ry * cos)
     });
-    let spacing = (2.0 * minor_radius * half_chord).max(0.1);
-    Ring {
-        slots: slots.collect(),
-        radius,
-        label_every: (LABEL_HEIGHT / spacing).ceil().max(1.0) as usize,
-    }
+    Ring { centers: centers.collect(), radius }
 }
 
 const NODE_RADIUS_MAX: f32 = 23.0;
@@ -75,7 +46,6 @@ const NODE_RADIUS_MAX: f32 = 23.0;
 const NODE_SHARE: f32 = 0.33;
 /// The maximum aspect ratio of the ellipse. A longer one would crowd the nodes at its ends.
 const ASPECT_MAX: f32 = 1.4;
-const LABEL_HEIGHT: f32 = 14.0;
 
 #[cfg(test)]
 mod tests {
@@ -86,24 +56,15 @@ mod tests {
     fn five_nodes_are_placed_clockwise_from_the_top() {
         let ring = ring(Rect::new(0.0, 0.0, 270.0, 270.0), 5);
         assert!((ring.radius - 23.0).abs() < 0.01);
-        assert_eq!(ring.label_every, 1);
-        let [a, b, c, d, e] = ring.slots[..] else { panic!("five places") };
-        assert!(
-            (a.at.x - 135.0).abs() < 0.01 && (a.at.y - 23.0).abs() < 0.01,
-            "the first is at the top"
-        );
-        assert!(b.at.x > 135.0 && e.at.x < 135.0, "clockwise");
-        assert_eq!([a, b, c, d, e].map(|slot| slot.anchor), {
-            use Anchor::*;
-            [Middle, Start, Start, End, End]
-        });
+        let [a, b, _, _, e] = ring.centers[..] else { panic!("five places") };
+        assert!((a.x - 135.0).abs() < 0.01 && (a.y - 23.0).abs() < 0.01, "the first is at the top");
+        assert!(b.x > 135.0 && e.x < 135.0, "clockwise");
     }
 
     #[test]
-    fn many_nodes_shrink_and_only_some_are_labelled() {
+    fn many_nodes_shrink() {
         let ring = ring(Rect::new(0.0, 0.0, 320.0, 320.0), 101);
         assert!(ring.radius > 2.5 && ring.radius < 5.0, "{}", ring.radius);
-        assert_eq!(ring.label_every, 2);
     }
 
     proptest! {
@@ -111,13 +72,13 @@ mod tests {
         fn nodes_are_inside_and_apart(count in 1_usize..=101, w in 60.0_f32..2000.0, h in 60.0_f32..2000.0) {
             let rect = Rect::new(10.0, 20.0, w, h);
             let ring = ring(rect, count);
-            prop_assert_eq!(ring.slots.len(), count);
+            prop_assert_eq!(ring.centers.len(), count);
             prop_assert!(ring.radius > 0.0);
             let grown = rect.inset(-0.01, -0.01);
-            for (i, slot) in ring.slots.iter().enumerate() {
-                prop_assert!(grown.covers(Rect::around(slot.at, ring.radius, ring.radius)));
-                for other in &ring.slots[i + 1..] {
-                    prop_assert!(slot.at.distance(other.at) > 2.0 * ring.radius);
+            for (i, center) in ring.centers.iter().enumerate() {
+                prop_assert!(grown.covers(Rect::around(*center, ring.radius, ring.radius)));
+                for other in &ring.centers[i + 1..] {
+                    prop_assert!(center.distance(*other) > 2.0 * ring.radius);
                 }
             }
         }
