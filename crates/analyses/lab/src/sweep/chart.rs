@@ -15,7 +15,7 @@ use figure::Chart;
 use i18n::{tr, translate};
 use params::Link;
 use quantity::Quantity;
-use scene::chart::{Axis, Cell, HeatMap, LineChart, Sample, Series, SeriesStyle};
+use scene::chart::{Axis, Cell, HeatMap, LineChart, Sample, Series, SeriesStyle, min_max};
 use scene::{Address, Color, Scene, Shape};
 use varied_param::VariedParam;
 
@@ -212,13 +212,6 @@ const PERCENTILES: [Percentile; 2] = [
         select: |statistics| statistics.p99,
     },
 ];
-
-/// Returns the minimum and the maximum. Without values, the minimum exceeds the maximum.
-fn min_max(values: impl Iterator<Item = f64>) -> (f64, f64) {
-    values.fold((f64::INFINITY, f64::NEG_INFINITY), |(low, high), value| {
-        (low.min(value), high.max(value))
-    })
-}
 
 /// Returns the title of a logarithmic axis.
 fn log_title(title: &str) -> String {

@@ -174,6 +174,14 @@ impl Axis {
     }
 }
 
+/// Returns the minimum and the maximum. Without values, the minimum exceeds the maximum.
+#[must_use]
+pub fn min_max(values: impl Iterator<Item = f64>) -> (f64, f64) {
+    values.fold((f64::INFINITY, f64::NEG_INFINITY), |(low, high), value| {
+        (low.min(value), high.max(value))
+    })
+}
+
 /// Formats a number with about three digits and no trailing zeros after the decimal point.
 #[must_use]
 pub fn format_short(value: f64) -> String {

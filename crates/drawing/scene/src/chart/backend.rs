@@ -4,19 +4,16 @@
 //! [`Color`]s, which are named by their role. One plotters unit is a twentieth of a pixel, so
 //! a 1.25 px hairline is a whole number of units. A plotters colour carries indices instead of a
 //! real colour: the [`Color`] in red, the dash pattern in green and the glyph (a point's shape) in
-//! blue. The `encode_` functions pack them, and the backend unpacks them when plotters calls it.
+//! blue. [`encode_style`] packs them, and the backend unpacks them when plotters calls it.
 
 use crate::builder::TextStyle;
-use crate::item::{Anchor, Color, Dash, Font, Point, Rect, Scene, Shape, Style};
-use crate::metrics::text_width;
+use crate::item::{Color, Dash, Point, Rect, Scene, Shape, Style};
 use crate::tokens;
-use plotters::drawing::{DrawingAreaErrorKind, IntoDrawingArea};
-use plotters::style::text_anchor::{HPos, Pos, VPos};
-use plotters::style::{
-    FontDesc, FontFamily, FontStyle, RGBAColor, ShapeStyle, TextStyle as PlottersTextStyle,
-};
+use plotters::drawing::DrawingAreaErrorKind;
+use plotters::style::text_anchor::VPos;
+use plotters::style::{RGBAColor, ShapeStyle};
 use plotters_backend::{
-    BackendColor, BackendCoord, BackendStyle, BackendTextStyle, DrawingBackend, DrawingErrorKind,
+    BackendColor, BackendCoord, BackendStyle, DrawingBackend, DrawingErrorKind,
 };
 
 /// The number of plotters units in a pixel.
@@ -24,7 +21,7 @@ const UNITS_PER_PIXEL: f32 = 20.0;
 /// The corner radius of rectangles, in pixels.
 const CORNER_RADIUS: f32 = 2.0;
 
-/// A plotters backend that adds items to a scene.
+/// A plotters backend that adds shapes to a scene. Texts go through [`draw_text`] instead.
 pub struct SceneBackend<'a>(pub &'a mut Scene);
 
 /// The result of drawing into a scene, which cannot fail.
@@ -51,30 +48,23 @@ pub fn encode_style(style: Style, glyph: Option<Shape>) -> ShapeStyle {
     ShapeStyle { color, filled: style.fill.is_some(), stroke_width }
 }
 
-/// Draws text at `at` with the given style and vertical alignment.
-pub fn draw_text(scene: &mut Scene, at: Point, text: &str, (text_style, v_pos): (TextStyle, VPos)) {
-    let style = encode_text_style(text_style, v_pos);
-    let area = SceneBackend(scene).into_drawing_area();
-    assert_drawn(&area.draw_text(text, &style, (units(at.x), units(at.y))));
+/// Draws text at `at` with the given style and vertical alignment. Like the elements of plotters,
+/// it is placed at whole units.
+pub fn draw_text(scene: &mut Scene, at: Point, text: &str, (style, v_pos): (TextStyle, VPos)) {
+    // `baseline_offset` is half the height of a capital.
+    let baseline = match v_pos {
+        VPos::Top => 2.0 * style.font.baseline_offset(),
+        VPos::Center => style.font.baseline_offset(),
+        VPos::Bottom => 0.0,
+    };
+    if !text.is_empty() {
+        scene.text(point((units(at.x), units(at.y))).offset(0.0, baseline), text, style);
+    }
 }
 
 /// Consumes a drawing result, and asserts in debug builds that it is a success.
 pub fn assert_drawn(result: &Result<(), DrawingAreaErrorKind<!>>) {
     debug_assert!(result.is_ok(), "drawing into a scene cannot fail");
-}
-
-/// Encodes a text style for plotters.
-fn encode_text_style(text_style: TextStyle, v_pos: VPos) -> PlottersTextStyle<'static> {
-    let h_pos = match text_style.anchor {
-        Anchor::Start => HPos::Left,
-        Anchor::Middle => HPos::Center,
-        Anchor::End => HPos::Right,
-    };
-    let style = if text_style.font.bold { FontStyle::Bold } else { FontStyle::Normal };
-    let size = f64::from(text_style.font.size * UNITS_PER_PIXEL);
-    let color = BackendColor { rgb: (text_style.color as u8, 0, 0), alpha: 1.0 };
-    let font = FontDesc::new(FontFamily::SansSerif, size, style);
-    PlottersTextStyle { font, color, pos: Pos { h_pos, v_pos } }
 }
 
 fn decode_color(color: BackendColor) -> Color {
@@ -98,11 +88,6 @@ fn decode_stroke(style: &impl BackendStyle) -> Style {
     let dash = [Dash::Solid, Dash::Dashed, Dash::Dotted][usize::from(dash_index)];
     let width = style.stroke_width() as f32 / UNITS_PER_PIXEL;
     Style { fill: None, stroke: fill, width, dash, alpha }
-}
-
-fn decode_font(style: &impl BackendTextStyle) -> Font {
-    let size = style.size() as f32 / UNITS_PER_PIXEL;
-    Font { size, bold: matches!(style.style(), FontStyle::Bold) }
 }
 
 impl DrawingBackend for SceneBackend<'_> {
@@ -180,45 +165,6 @@ impl DrawingBackend for SceneBackend<'_> {
         self.0.path().polyline(vert.into_iter().map(point)).close().draw(decode_fill(style));
         Ok(())
     }
-
-    fn draw_text<T: BackendTextStyle>(
-        &mut self,
-        text: &str,
-        style: &T,
-        at: BackendCoord,
-    ) -> DrawResult {
-        if text.is_empty() {
-            return Ok(());
-        }
-        let font = decode_font(style);
-        let Pos { h_pos, v_pos } = style.anchor();
-        let anchor = match h_pos {
-            HPos::Left => Anchor::Start,
-            HPos::Center => Anchor::Middle,
-            HPos::Right => Anchor::End,
-        };
-        // `baseline_offset` is half the height of a capital.
-        let baseline = match v_pos {
-            VPos::Top => 2.0 * font.baseline_offset(),
-            VPos::Center => font.baseline_offset(),
-            VPos::Bottom => 0.0,
-        };
-        let text_style = TextStyle { font, anchor, color: decode_color(style.color()) };
-        self.0.text(point(at).offset(0.0, baseline), text, text_style);
-        Ok(())
-    }
-
-    /// Measures text with this crate's tables. The default implementation would query the page's
-    /// document.
-    fn estimate_text_size<T: BackendTextStyle>(
-        &self,
-        text: &str,
-        style: &T,
-    ) -> Result<(u32, u32), DrawingErrorKind<!>> {
-        let font = decode_font(style);
-        let (width, height) = (units(text_width(text, font)), units(2.0 * font.baseline_offset()));
-        Ok((width.unsigned_abs(), height.unsigned_abs()))
-    }
 }
 
 #[cfg(test)]
@@ -226,6 +172,7 @@ mod tests {
     use super::*;
     use crate::item::Item;
     use crate::validate::Validate;
+    use plotters::drawing::IntoDrawingArea;
     use plotters::element::{Circle, PathElement, Polygon};
 
     #[test]
@@ -264,18 +211,13 @@ mod tests {
     }
 
     #[test]
-    fn texts_are_measured_and_positioned_as_in_a_scene() {
+    fn texts_are_positioned_as_in_a_scene() {
         let mut scene = Scene::default();
         scene.clear(100.0, 40.0);
-        let area = SceneBackend(&mut scene).into_drawing_area();
         let text_style = TextStyle::new(12.0).bold().end().muted();
-        let style = encode_text_style(text_style, VPos::Center);
-        let (width, height) = area.estimate_text_size("120 ms", &style).expect("a size");
-        let exact = text_width("120 ms", text_style.font);
-        assert!((width as f32 / UNITS_PER_PIXEL - exact).abs() <= 0.05 && height > 0);
-        area.draw_text("120 ms", &style, (1800, 400)).expect("a text");
-        area.draw_text("", &style, (1800, 400)).expect("no text");
-        drop(area);
+        for text in ["120 ms", ""] {
+            draw_text(&mut scene, Point::new(90.0, 20.0), text, (text_style, VPos::Center));
+        }
         assert_eq!(scene.validate(), Ok(()));
         let mut direct = Scene::default();
         direct.clear(100.0, 40.0);

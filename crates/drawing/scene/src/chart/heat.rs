@@ -6,7 +6,7 @@
 
 use super::backend::{draw_text, encode_style, units};
 use super::plane::{AxisCoord, Plane};
-use super::{Axis, NOTE_OFFSET, SMALL, TITLE, Tick, format_short};
+use super::{Axis, NOTE_OFFSET, SMALL, TITLE, Tick, format_short, min_max};
 use crate::item::{Color, Hit, Point, Rect, Scene, Style};
 use crate::metrics::{ellipsize, text_width};
 use crate::target::Target;
@@ -150,10 +150,7 @@ impl HeatMap<'_> {
     /// Returns the bounds of the classes, of which there is one more than there are classes. The
     /// result is empty if no cell has a value.
     fn class_bounds(&self) -> Vec<Tick> {
-        let values = self.cells.iter().filter_map(|cell| cell.value);
-        let (low, high) = values.fold((f64::INFINITY, f64::NEG_INFINITY), |(low, high), value| {
-            (low.min(value), high.max(value))
-        });
+        let (low, high) = min_max(self.cells.iter().filter_map(|cell| cell.value));
         if low > high {
             return Vec::new();
         }

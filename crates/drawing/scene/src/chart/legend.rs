@@ -1,7 +1,7 @@
 //! The legend of a chart. Pointing at an entry, or focusing it, dims the other series.
 
 use super::series::{Emphasis, Sample, Series};
-use super::{SMALL, format_short, glyph};
+use super::{SMALL, format_short, glyph, min_max};
 use crate::builder::TextStyle;
 use crate::item::{Hit, Point, Rect, Scene, SeriesId};
 use crate::metrics::{ellipsize, text_width};
@@ -86,10 +86,7 @@ impl LegendEntry<'_> {
 
     /// Returns the accessible name: the name of the series and its range of values.
     fn label(&self) -> String {
-        let values = self.series.samples.iter().filter_map(Sample::value);
-        let (low, high) = values.fold((f64::INFINITY, f64::NEG_INFINITY), |(low, high), value| {
-            (low.min(value), high.max(value))
-        });
+        let (low, high) = min_max(self.series.samples.iter().filter_map(Sample::value));
         let name = &self.series.name;
         if low > high {
             return tr!("{name}: nothing was measured");

@@ -20,7 +20,7 @@ mod plane;
 #[cfg(test)]
 mod tests;
 
-pub use axis::{Axis, Tick, format_short};
+pub use axis::{Axis, Tick, format_short, min_max};
 pub use heat::{Cell, HeatMap};
 pub use lines::{LineChart, Rule};
 pub use series::{Sample, Series, SeriesStyle};

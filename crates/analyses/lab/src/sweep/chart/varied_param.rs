@@ -1,9 +1,9 @@
 //! The axis of a varied parameter: its unit, its scale and the positions of its values.
 
-use super::{log_title, min_max};
+use super::log_title;
 use i18n::translate;
 use params::{Kind, Scale, Spec};
-use scene::chart::Axis;
+use scene::chart::{Axis, min_max};
 
 /// A varied parameter and its raw values.
 pub(super) struct VariedParam<'a> {
