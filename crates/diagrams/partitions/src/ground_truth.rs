@@ -147,16 +147,6 @@ impl LinkState {
             Self::Dead => tr!("The link from {from} to {to} loses every message."),
         }
     }
-
-    /// Returns the id of the state's legend symbol.
-    pub fn symbol_id(self) -> &'static str {
-        match self {
-            Self::Good => "good",
-            Self::Poor => "poor",
-            Self::FlappingUp => "resting",
-            Self::Dead => "dead",
-        }
-    }
 }
 
 /// The data that determines the actual state of the links and processes.

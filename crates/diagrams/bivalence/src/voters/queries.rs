@@ -57,7 +57,7 @@ impl Query<'_> {
         let rounds = begun(self.at.run, self.at.now);
         let mut due = rounds[..rounds.len().saturating_sub(2)].iter().flat_map(|it| &it.deliveries);
         let is_fair =
-            due.all(|it| it.due <= self.at.now && it.purpose.ending != Some(Ending::Lost));
+            due.all(|it| it.due <= self.at.now && it.purpose.loss().is_none());
         let status = if is_fair { VerdictStatus::Holds } else { VerdictStatus::Violated };
         let reason =
             tr!("A late vote arrives too, and every running voter takes part in every round.");

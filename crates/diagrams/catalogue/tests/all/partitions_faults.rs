@@ -387,3 +387,18 @@ fn a_leader_without_a_successor_is_not_reported_as_kept() {
         assert_eq!(report.headline.title.contains("keeps"), expected == VerdictStatus::Holds);
     }
 }
+
+#[test]
+fn the_cluster_gives_each_fault_its_own_symbol() {
+    let counts = |query: &str| {
+        let mut figure = run(&format!("v=1&{query}"));
+        figure.seek(machine::Time::s(7));
+        ["good", "poor", "dead", "one-way", "cut"]
+            .map(|symbol| crate::helpers::labels(&mut figure, "cluster", symbol).len())
+    };
+    assert_eq!(counts("kind=healthy"), [10, 0, 0, 0, 0]);
+    assert_eq!(counts("kind=degraded"), [6, 4, 0, 0, 0]);
+    assert_eq!(counts("on=pair&way=both"), [9, 0, 1, 0, 0]);
+    assert_eq!(counts("on=pair&way=out"), [9, 0, 0, 1, 0]);
+    assert_eq!(counts("kind=full"), [6, 0, 0, 0, 1]);
+}

@@ -111,7 +111,7 @@ fn a_heal_ends_the_unavailability_only_once_the_replicas_have_caught_up() {
     let mut figure =
         run(&format!("{CAP}&n=3&lat=40ms&seed=732&ev=pC@0.85,ic1-1@0.95,ic2-0@1.25,h@2.2"));
     let titles = [2_210, 2_400].map(|ms| {
-        figure.seek(machine::Time::ms(ms));
+        figure.seek(Time::ms(ms));
         figure.report().headline.title
     });
     assert_eq!(titles, ["Not available", "Not available until the heal"]);

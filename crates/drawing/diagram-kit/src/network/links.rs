@@ -23,6 +23,16 @@ const MARK_OFFSET: f32 = 12.0;
 const CUT: Style = Style { alpha: 56, ..HAIRLINE };
 const FAILED: Style = Style::stroke(Color::Red, 1.25).dashed();
 
+/// Draws a link on which no message passes.
+pub fn failed_link(scene: &mut Scene, line: Line) {
+    draw_failed(scene, Route::straight(line));
+}
+
+fn draw_failed(scene: &mut Scene, route: Route) {
+    route.draw(scene, FAILED);
+    cast::cross(scene, route.point(0.5));
+}
+
 /// Draws a link on which messages pass only from the start of `line` to its end.
 pub fn one_way_link(scene: &mut Scene, line: Line) {
     draw_one_way(scene, Route::straight(line), LOSS_SHARE);
@@ -127,8 +137,7 @@ impl Painter<'_> {
                     "link"
                 }
                 [true, true] if self.has_own_cross((a, b)) => {
-                    route.draw(scene, FAILED);
-                    cast::cross(scene, route.point(0.5));
+                    draw_failed(scene, route);
                     "cut"
                 }
                 [true, true] => {

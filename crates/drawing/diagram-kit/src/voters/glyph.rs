@@ -32,7 +32,9 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("late-vote", tr!(const "late vote"), |scene| {
         late_vote(scene, MIDDLE, 7.0, (1, Color::Red));
     }),
-    symbol("lost-vote", tr!(const "lost vote"), |scene| _ = cast::cross(scene, MIDDLE)),
+    symbol("lost-vote", tr!(const "vote that does not arrive"), |scene| {
+        _ = cast::cross(scene, MIDDLE);
+    }),
     symbol("inbox", tr!(const "the votes that one voter counts"), |scene| {
         Row::new(MIDDLE, 3, 3.5).draw_slots(scene);
     }),

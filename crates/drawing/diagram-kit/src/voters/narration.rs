@@ -11,6 +11,7 @@ use machine::{NodeId, Time};
 use protocols::consensus::voters::Rule;
 use protocols::consensus::voters::valency::{Ballots, Valency};
 use scene::number::duration;
+use sim::LossReason;
 
 /// The number of rounds in a row that are narrated although they end in a tie.
 const TIES_MAX: u32 = 3;
@@ -57,14 +58,7 @@ pub fn cues(rounds: &Rounds, chooser: Chooser, followed: Option<NodeId>, end: Ti
     };
     let shown = rounds.all.iter().take_while(is_open);
     let mut cues: Vec<Cue> = shown.clone().flat_map(|round| narrator.round(round)).collect();
-    let lost = shown
-        .flat_map(|round| &round.deliveries)
-        .filter(|it| it.purpose.ending == Some(Ending::Lost));
-    cues.extend(lost.take(LOSSES_MAX).map(|&Delivery { from, to, due, .. }| {
-        let text =
-            tr!("The network loses {from}'s vote to {to}.", from = marked(from), to = marked(to));
-        Cue::new(CueKind::PacketLost, due, text).about([from, to].map(actor))
-    }));
+    cues.extend(shown.flat_map(|round| &round.deliveries).filter_map(loss_cue).take(LOSSES_MAX));
     for (voter, at) in super::all().filter_map(|it| Some((it, rounds.crashes[it.index()]?))) {
         let text = tr!("{name} crashes, and sends nothing more.", name = marked(voter));
         cues.push(Cue::new(CueKind::Crash, at, text).named(tr!("crash")).about([actor(voter)]));
@@ -197,4 +191,18 @@ impl Narrator<'_> {
 
 fn is_tie(ballots: Ballots) -> bool {
     [0, 1].into_iter().all(|value| ballots.iter().filter(|it| **it == Some(value)).count() == 2)
+}
+
+/// Returns the cue for a vote that ends on its link.
+fn loss_cue(vote: &Delivery) -> Option<Cue> {
+    let (from, to) = (marked(vote.from), marked(vote.to));
+    let text = match vote.purpose.loss()? {
+        LossReason::Random => tr!("The network loses {from}'s vote to {to}."),
+        LossReason::Cut => tr!("A cut link blocks {from}'s vote to {to}."),
+        LossReason::Dropped | LossReason::Full | LossReason::Queue => {
+            tr!("The network drops {from}'s vote to {to}.")
+        }
+        LossReason::Down => return None,
+    };
+    Some(Cue::new(CueKind::PacketLost, vote.due, text).about([vote.from, vote.to].map(actor)))
 }

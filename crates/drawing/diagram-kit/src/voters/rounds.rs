@@ -16,8 +16,8 @@ pub enum Ending {
     Counted,
     /// It has arrived after its receiver had enough votes.
     Ignored,
-    /// The network has lost it.
-    Lost,
+    /// It has ended on its link, for this reason.
+    Lost(LossReason),
     /// Its receiver had crashed.
     Unreceived,
 }
@@ -29,6 +29,14 @@ pub struct Receipt {
     pub value: Bit,
     /// The end of its way, unless the run ends before that.
     pub ending: Option<Ending>,
+}
+
+impl Receipt {
+    /// Returns the reason for which the vote ends on its link, if it does.
+    #[must_use]
+    pub fn loss(&self) -> Option<LossReason> {
+        if let Some(Ending::Lost(reason)) = self.ending { Some(reason) } else { None }
+    }
 }
 
 /// One vote on its way to one voter.
@@ -139,9 +147,12 @@ impl Rounds {
             // The sender has crashed before the vote could leave.
             Some(LossReason::Dropped) => return,
             Some(LossReason::Down) => Some(Ending::Unreceived),
-            Some(LossReason::Random | LossReason::Cut | LossReason::Full | LossReason::Queue) => {
-                Some(Ending::Lost)
-            }
+            Some(
+                reason @ (LossReason::Random
+                | LossReason::Cut
+                | LossReason::Full
+                | LossReason::Queue),
+            ) => Some(Ending::Lost(reason)),
         };
         round.deliveries.push(vote);
     }

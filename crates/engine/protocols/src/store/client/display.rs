@@ -3,7 +3,6 @@
 use super::{ClientNote, Note, Op, Outcome, WireMessage};
 use std::fmt::{self, Display, Formatter};
 
-/// Formats the client and the sequence number: `F#3` is the third operation of client F.
 impl Display for Op {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
