@@ -288,7 +288,7 @@ impl ClusterDiagram for Frontier {
 /// users. [Lipton & Sandberg 1988]
 pub fn latency_bound_ms(params: &Params) -> f64 {
     let delay = params.texts.sites().max_client_delay();
-    (delay - params.values.jitter.of(delay)).as_us() as f64 / 1_000.0
+    (delay - params.values.jitter.of(delay)).as_ms_f64()
 }
 
 impl Frontier {

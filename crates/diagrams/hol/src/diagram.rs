@@ -3,22 +3,18 @@
 
 use super::ENTRY;
 use super::closed_form::Prediction;
-use super::comparison::Comparison;
+use super::curves;
 use super::draw::Picture;
 use super::finding::HolOutcome;
 use super::measure::{Measurements, measure};
 use super::paired_run::{PairedRun, dropped};
 use super::params::{Mode, NAMES, Params};
-use super::report::ReportInput;
-use super::run::{QUIC, TCP};
-use super::{curves, narration, target, text};
+use super::report::Query;
+use super::run::TCP;
 use figure::diagram::{Diagram, RunAt, RunPlan, Sampling, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::run::Run as _;
-use figure::{
-    Account, Action, ActionId, Cue, Entry, Frame, LogLine, Mark, MenuItem, Metric, Objects,
-    TextAlternative, Verdict,
-};
+use figure::{Account, Action, ActionId, Entry, Frame, Mark, MenuItem, Objects};
 use i18n::tr;
 use machine::Time;
 use scene::{Playback, Scene, Target};
@@ -44,30 +40,18 @@ impl Hol {
         if now == self.playhead { &self.at_playhead } else { &self.at_end }
     }
 
-    fn target_context<'a>(&'a self, at: RunAt<'a, Self>) -> target::TargetContext<'a> {
-        let (workload, lanes) = (&at.run.workload, &at.run.lanes);
-        target::TargetContext { workload, lanes, measured: self.measured(at.now), now: at.now }
-    }
-
-    fn report_input<'a>(&'a self, at: RunAt<'a, Self>) -> ReportInput<'a> {
-        ReportInput {
-            params: at.params,
-            workload: at.run.workload,
-            prediction: self.prediction,
-            lanes: &at.run.lanes,
+    fn query<'a>(&'a self, at: RunAt<'a, Self>) -> Query<'a> {
+        Query {
+            at,
+            prediction: &self.prediction,
             measured: self.measured(at.now),
-            now: at.now,
+            at_end: &self.at_end,
         }
     }
 }
 
 fn measure_at(run: &PairedRun, now: Time) -> [Measurements; 2] {
     run.lanes.each_ref().map(|lane| measure(&run.workload, lane, now))
-}
-
-/// Compares the two flows at `now`, if the run has a second flow.
-fn comparison(run: &PairedRun, now: Time) -> Option<Comparison<'_>> {
-    run.flows.as_ref().map(|flows| Comparison::of(flows, now, run.end()))
 }
 
 impl Diagram for Hol {
@@ -123,7 +107,7 @@ impl Diagram for Hol {
     }
 
     fn intervention_label(_params: &Params, input: &Input) -> String {
-        text::intervention(&input.intervention)
+        dropped(input).map_or_default(|number| tr!("drop packet {number}", number = number + 1))
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, _: Playback<'_>, into: &mut Scene) {
@@ -151,108 +135,42 @@ impl Diagram for Hol {
 
     /// Marks each dropped packet at its send time.
     fn intervention_marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
-        self.report_input(at).drops()
+        self.query(at).drops()
     }
 
     fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
-        match comparison(at.run, at.now) {
+        match at.run.comparison(at.now) {
             Some(comparison) => Box::new(comparison),
             None => Box::new(HolOutcome::of(at)),
         }
     }
 
     fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
-        Box::new(Query { diagram: self, at })
+        Box::new(self.query(at))
     }
 
     fn objects<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Objects + 'a> {
-        Box::new(Query { diagram: self, at })
-    }
-}
-
-/// The diagram together with its run up to one time, which answers a figure's questions.
-struct Query<'a> {
-    diagram: &'a Hol,
-    at: RunAt<'a, Hol>,
-}
-
-impl Account for Query<'_> {
-    fn verdicts(&self) -> Vec<Verdict> {
-        self.diagram.report_input(self.at).verdicts()
-    }
-
-    fn metrics(&self) -> Vec<Metric> {
-        let mut metrics = self.diagram.report_input(self.at).metrics();
-        metrics.extend(comparison(self.at.run, self.at.now).iter().flat_map(Comparison::metrics));
-        metrics
-    }
-
-    fn tasks(&self) -> Vec<(&'static str, bool)> {
-        self.diagram.report_input(self.at).tasks()
-    }
-
-    fn text_alternative(&self) -> TextAlternative {
-        let at = self.at;
-        text::text_alternative(
-            &at.run.workload,
-            &at.run.lanes,
-            self.diagram.measured(at.now),
-            at.now,
-        )
-    }
-
-    fn narrate(&self) -> Vec<Cue> {
-        match comparison(self.at.run, self.at.run.end()) {
-            Some(comparison) => comparison.narrate(),
-            None => narration::narrate(self.at.run, &self.diagram.at_end),
-        }
-    }
-
-    fn log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
-        let at = self.at;
-        let lane_lines = |index| text::lines(&at.run.workload, &at.run.lanes, index, between);
-        [TCP, QUIC].into_iter().flat_map(lane_lines).collect()
-    }
-
-    fn detail_log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
-        let at = self.at;
-        let lanes = at.run.lanes.iter().zip(text::transports());
-        lanes
-            .flat_map(|(lane, name)| text::detail_lines(&at.run.workload, lane, name, between))
-            .collect()
-    }
-
-    fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
-        figure::linking::EXPORTS.require();
-        let at = self.at;
-        super::trace::trace(at.run, &at.params.link_config(), each);
+        Box::new(self.query(at))
     }
 }
 
 impl Objects for Query<'_> {
     fn describe(&self, target: &Target) -> Option<String> {
-        self.diagram.target_context(self.at).target(target)?.describe()
+        self.target(target)?.describe()
     }
 
     fn related_targets(&self, target: &Target) -> Vec<Target> {
-        self.diagram
-            .target_context(self.at)
-            .target(target)
-            .map_or_default(|target| target.related())
+        self.target(target).map_or_default(|target| target.related())
     }
 
     fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
-        self.diagram
-            .target_context(self.at)
-            .target(target)
-            .map_or_else(Vec::new, |target| target.time_jumps())
+        self.target(target).map_or_default(|target| target.time_jumps())
     }
 
     /// Offers to drop the selected packet or, without a target, the latest packet that arrived.
     fn menu(&self, target: &Target) -> Vec<MenuItem> {
         let at = self.at;
-        let selected =
-            self.diagram.target_context(at).target(target).and_then(|target| target.packet());
+        let selected = self.target(target).and_then(|target| target.packet());
         if selected.is_none() && !target.is_empty() {
             return Vec::new();
         }

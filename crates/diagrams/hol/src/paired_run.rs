@@ -1,6 +1,7 @@
 //! Presents the TCP and QUIC simulations as one run with one playhead. Both are computed in full
 //! when the run is opened.
 
+use super::comparison::Comparison;
 use super::flows::Flows;
 use super::params::Params;
 use super::run::{END, Lane, LinkConfig, TCP, run};
@@ -19,7 +20,8 @@ pub struct PairedRun {
     pub lanes: [Lane; 2],
     /// The records of TCP and of a second flow, if there is one.
     pub flows: Option<Flows>,
-    link_config: LinkConfig,
+    /// The link from the sender to the receiver.
+    pub link_config: LinkConfig,
     /// The packet-time: the time that the link takes to transmit one packet.
     pub packet_time: Time,
     /// The user's interventions, each of which drops one packet.
@@ -65,13 +67,9 @@ impl PairedRun {
         self.lanes.iter().any(|lane| number < lane.numbered)
     }
 
-    /// Returns the times of all sends, arrivals and losses, in ascending order.
-    fn event_times(&self) -> Vec<Time> {
-        let packets = self.lanes.iter().flat_map(|lane| lane.transmissions.iter());
-        let mut event_times: Vec<Time> =
-            packets.flat_map(|record| [record.sent, record.ended]).collect();
-        machine::sort(&mut event_times);
-        event_times
+    /// Compares the two flows at `now`, if the run has a second flow.
+    pub fn comparison(&self, now: Time) -> Option<Comparison<'_>> {
+        self.flows.as_ref().map(|flows| Comparison::of(flows, now, self.end()))
     }
 }
 
@@ -113,11 +111,12 @@ impl Run for PairedRun {
     }
 
     fn step(&mut self, forward: bool) {
-        let event_times = self.event_times();
+        let packets = self.lanes.iter().flat_map(|lane| &lane.transmissions);
+        let event_times = packets.flat_map(|record| [record.sent, record.ended]);
         let to = if forward {
-            event_times.into_iter().find(|at| *at > self.now).unwrap_or_else(|| self.end())
+            event_times.filter(|at| *at > self.now).min().unwrap_or_else(|| self.end())
         } else {
-            event_times.into_iter().rfind(|at| *at < self.now).unwrap_or_default()
+            event_times.filter(|at| *at < self.now).max().unwrap_or_default()
         };
         self.seek(to);
     }

@@ -4,15 +4,19 @@
 //! overdue. A frame is *held* if it waits only for another stream's data.
 
 use super::closed_form::Prediction;
+use super::comparison::Comparison;
+use super::diagram::Hol;
 use super::measure::Measurements;
-use super::params::Params;
-use super::run::{Lane, TCP};
-use super::text;
+use super::run::TCP;
+use super::{narration, text};
+use figure::diagram::RunAt;
 use figure::metric::us;
-use figure::{Mark, MarkKind, Metric, Verdict, VerdictStatus, sentences};
+use figure::{
+    Account, Cue, LogLine, Mark, MarkKind, Metric, TextAlternative, Verdict, VerdictStatus,
+    sentences,
+};
 use i18n::{tr, translate};
 use machine::Time;
-use protocols::transport::TransportConfig;
 use scene::number;
 
 /// The ids of the two transports in targets and traces, in lane order.
@@ -24,25 +28,22 @@ const ORDER: usize = 0;
 /// The index of the verdict that no stream blocks another.
 pub const BLOCKING: usize = 1;
 
-/// The data from which verdicts, metrics, task results and marks are computed.
-pub struct ReportInput<'a> {
-    /// The parameters.
-    pub params: &'a Params,
-    /// The workload and the transport settings.
-    pub workload: TransportConfig,
+/// The run up to one time with its measurements, which answers a figure's questions.
+#[derive(Clone, Copy)]
+pub struct Query<'a> {
+    /// The run and the time.
+    pub at: RunAt<'a, Hol>,
     /// The closed-form predictions.
-    pub prediction: Prediction,
-    /// The records of TCP and QUIC.
-    pub lanes: &'a [Lane; 2],
-    /// The measurements of both lanes at `now`.
+    pub prediction: &'a Prediction,
+    /// The measurements of both lanes at that time.
     pub measured: &'a [Measurements; 2],
-    /// The playhead.
-    pub now: Time,
+    /// The measurements of both lanes at the end of the run.
+    pub at_end: &'a [Measurements; 2],
 }
 
-impl ReportInput<'_> {
+impl Account for Query<'_> {
     /// Returns the verdicts of both transports.
-    pub fn verdicts(&self) -> Vec<Verdict> {
+    fn verdicts(&self) -> Vec<Verdict> {
         let mut verdicts = Vec::new();
         for (transport, measured) in self.measured.iter().enumerate() {
             verdicts.push(self.order_verdict(transport, measured));
@@ -51,6 +52,81 @@ impl ReportInput<'_> {
         verdicts
     }
 
+    /// Returns the measured and the predicted metrics.
+    fn metrics(&self) -> Vec<Metric> {
+        let mut out = Vec::new();
+        for (measured, [stalled, mean, ..]) in self.measured.iter().zip(METRICS) {
+            let late = (measured.late_frames.into(), measured.delays.len() as u64);
+            out.push(Metric::percent(stalled.id, translate(stalled.label), late).decimals(1));
+            out.push(Metric::ms(mean.id, translate(mean.label), measured.mean()).decimals(1));
+        }
+        self.push_predictions(&mut out);
+        for (transport, (measured, ids)) in self.measured.iter().zip(METRICS).enumerate() {
+            let [_, _, p99, complete, goodput, retransmissions] = ids;
+            let done = self.at.run.lanes[transport].done().filter(|done| *done <= self.at.now);
+            out.push(Metric::ms(p99.id, translate(p99.label), measured.p99().map(us)).decimals(1));
+            out.push(Metric::s(complete.id, translate(complete.label), done).decimals(3));
+            // Bytes per millisecond equal kilobytes per second.
+            let rate = f64::from(measured.bytes) / done.unwrap_or(self.at.now).as_ms_f64();
+            out.push(kb_per_s(goodput, rate));
+            out.push(
+                Metric::count(
+                    retransmissions.id,
+                    translate(retransmissions.label),
+                    measured.retransmitted.into(),
+                )
+                .unit(tr!("packets"))
+                .singular_unit(tr!("packet")),
+            );
+        }
+        out.extend(self.at.run.comparison(self.at.now).iter().flat_map(Comparison::metrics));
+        out
+    }
+
+    /// Returns the id of each task, with true if the task is complete.
+    fn tasks(&self) -> Vec<(&'static str, bool)> {
+        let [tcp, quic] = self.measured;
+        let streams = self.at.run.workload.streams as usize;
+        let one_loss = tcp.lost == 1 && quic.lost == 1 && streams > 1;
+        let is_done =
+            self.at.run.lanes.iter().all(|lane| lane.done().is_some_and(|at| at <= self.at.now));
+        let only_tcp_blocks =
+            streams > 1 && tcp.lost > 0 && quic.only_lost_late && !tcp.only_lost_late;
+        vec![
+            ("all", one_loss && tcp.streams_stalled() == streams && quic.streams_stalled() == 1),
+            ("two", one_loss && quic.streams_stalled() == 2),
+            ("enough", is_done && only_tcp_blocks),
+        ]
+    }
+
+    fn text_alternative(&self) -> TextAlternative {
+        text::text_alternative(self.at.run, self.measured, self.at.now)
+    }
+
+    fn narrate(&self) -> Vec<Cue> {
+        match self.at.run.comparison(self.at.run.end()) {
+            Some(comparison) => comparison.narrate(),
+            None => narration::narrate(self.at.run, self.at_end),
+        }
+    }
+
+    fn log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
+        let run = self.at.run;
+        run.lanes.iter().flat_map(|lane| text::lines(&run.workload, lane, between)).collect()
+    }
+
+    fn detail_log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
+        let run = self.at.run;
+        run.lanes.iter().flat_map(|lane| text::detail_lines(&run.workload, lane, between)).collect()
+    }
+
+    fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
+        figure::linking::EXPORTS.require();
+        super::trace::trace(self.at.run, each);
+    }
+}
+
+impl Query<'_> {
     fn order_verdict(&self, transport: usize, measured: &Measurements) -> Verdict {
         let (id, name) = (VERDICTS[transport][ORDER], text::transports()[transport]);
         let frames = measured.frames;
@@ -96,8 +172,8 @@ impl ReportInput<'_> {
         let total = tr!("{count} frame was complete but waited for another stream's data."
             | "{count} frames were complete but waited for another stream's data." % measured.held);
         let (stream, since, packet) =
-            (self.workload.stream(held.frame) + 1, held.since, held.packet);
-        let first = match held.until.filter(|until| *until <= self.now) {
+            (self.at.run.workload.stream(held.frame) + 1, held.since, held.packet);
+        let first = match held.until.filter(|until| *until <= self.at.now) {
             Some(until) => tr!(
                 "The first, in stream {stream}, was complete at {since} s and waited {wait}, \
                  because packet {packet} was missing.",
@@ -113,47 +189,14 @@ impl ReportInput<'_> {
             .since(Some(held.since))
     }
 
-    /// Returns the measured and the predicted metrics.
-    pub fn metrics(&self) -> Vec<Metric> {
-        let mut out = Vec::new();
-        for (measured, [stalled, mean, ..]) in self.measured.iter().zip(METRICS) {
-            let late = (measured.late_frames.into(), measured.delays.len() as u64);
-            out.push(Metric::percent(stalled.id, translate(stalled.label), late).decimals(1));
-            out.push(Metric::ms(mean.id, translate(mean.label), measured.mean()).decimals(1));
-        }
-        self.push_predictions(&mut out);
-        for (transport, (measured, ids)) in self.measured.iter().zip(METRICS).enumerate() {
-            let [_, _, p99, complete, goodput, retransmissions] = ids;
-            let done = self.lanes[transport].done().filter(|done| *done <= self.now);
-            out.push(Metric::ms(p99.id, translate(p99.label), measured.p99().map(us)).decimals(1));
-            out.push(Metric::s(complete.id, translate(complete.label), done).decimals(3));
-            // Bytes per millisecond equal kilobytes per second.
-            let rate = f64::from(measured.bytes) / done.unwrap_or(self.now).as_ms_f64();
-            out.push(kb_per_s(goodput, rate));
-            out.push(
-                Metric::count(
-                    retransmissions.id,
-                    translate(retransmissions.label),
-                    measured.retransmitted.into(),
-                )
-                .unit(tr!("packets"))
-                .singular_unit(tr!("packet")),
-            );
-        }
-        out
-    }
-
     /// Appends the metrics that the closed forms predict.
     fn push_predictions(&self, out: &mut Vec<Metric>) {
         if let Some(both) = &self.prediction.frames {
             for (expected, [stalled, mean]) in both.iter().zip(PREDICTED_METRICS) {
-                let share = Metric::new(
-                    stalled.id,
-                    translate(stalled.label),
-                    Some(expected.late_share * 100.0),
-                );
+                let percent = expected.late_share * 100.0;
+                let share = Metric::new(stalled.id, translate(stalled.label), Some(percent));
                 out.push(share.unit("%").decimals(1));
-                let us = expected.mean_delay * self.params.packet_time.as_us() as f64;
+                let us = expected.mean_delay * self.at.params.packet_time.as_us() as f64;
                 out.push(Metric::ms(mean.id, translate(mean.label), Some(us)).decimals(1));
             }
         }
@@ -166,27 +209,12 @@ impl ReportInput<'_> {
         }
     }
 
-    /// Returns the id of each task, with true if the task is complete.
-    pub fn tasks(&self) -> Vec<(&'static str, bool)> {
-        let [tcp, quic] = self.measured;
-        let streams = self.workload.streams as usize;
-        let one_loss = tcp.lost == 1 && quic.lost == 1 && streams > 1;
-        let is_done = self.lanes.iter().all(|lane| lane.done().is_some_and(|at| at <= self.now));
-        let only_tcp_blocks =
-            streams > 1 && tcp.lost > 0 && quic.only_lost_late && !tcp.only_lost_late;
-        vec![
-            ("all", one_loss && tcp.streams_stalled() == streams && quic.streams_stalled() == 1),
-            ("two", one_loss && quic.streams_stalled() == 2),
-            ("enough", is_done && only_tcp_blocks),
-        ]
-    }
-
     /// Returns a mark for each manually dropped packet. Both transports drop the same packet
     /// numbers, so only TCP's are marked.
     pub fn drops(&self) -> Vec<Mark> {
         let lost =
             |record: &&super::run::PacketRecord| record.lost == Some(sim::LossReason::Dropped);
-        let dropped = self.lanes[TCP].transmissions.iter().filter(lost);
+        let dropped = self.at.run.lanes[TCP].transmissions.iter().filter(lost);
         let mark = |record: &super::run::PacketRecord| Mark {
             at: record.sent,
             kind: MarkKind::Act,

@@ -6,8 +6,7 @@
 use self::HolTarget::{Delivered, Missing, Packet, Stream, Waiting};
 use super::awaited::{awaited_number, awaited_packet, original_number};
 use super::bars::{Bar, bars};
-use super::measure::Measurements;
-use super::report::TRANSPORTS;
+use super::report::{Query, TRANSPORTS};
 use super::run::{Lane, PacketRecord, QUIC, TCP};
 use super::text::{self, list};
 use diagram_kit::parts::text::paragraph;
@@ -75,46 +74,33 @@ pub struct ResolvedTarget<'a> {
     transport: usize,
     /// The index of the packet, stream or frame, depending on `kind`.
     index: u32,
-    context: TargetContext<'a>,
+    context: Query<'a>,
 }
 
-/// The data needed to describe a target.
-#[derive(Clone, Copy)]
-pub struct TargetContext<'a> {
-    /// The workload and the transport settings.
-    pub workload: &'a TransportConfig,
-    /// The records of TCP and QUIC.
-    pub lanes: &'a [Lane; 2],
-    /// The measurements of both lanes at the playhead.
-    pub measured: &'a [Measurements; 2],
-    /// The playhead.
-    pub now: Time,
-}
-
-impl<'a> TargetContext<'a> {
+impl<'a> Query<'a> {
     /// Looks up a packet, stream or frame in the run.
     pub fn target(self, target: &Target) -> Option<ResolvedTarget<'a>> {
-        let kind = target.decode()?;
+        let (kind, run) = (target.decode()?, self.at.run);
         let (LaneId(lane), number, count) = match kind {
-            Packet(lane, number) => (lane, number, self.lanes[lane.0].transmissions.len() as u32),
-            Stream(lane, number) => (lane, number, self.workload.streams),
+            Packet(lane, number) => (lane, number, run.lanes[lane.0].transmissions.len() as u32),
+            Stream(lane, number) => (lane, number, run.workload.streams),
             Missing(lane, number) | Waiting(lane, number) | Delivered(lane, number) => {
-                (lane, number, self.workload.all_frames())
+                (lane, number, run.workload.all_frames())
             }
             _ => return None,
         };
-        (number < count).then_some(ResolvedTarget {
-            kind,
-            transport: lane,
-            index: number,
-            context: self,
-        })
+        let resolved = ResolvedTarget { kind, transport: lane, index: number, context: self };
+        (number < count).then_some(resolved)
     }
 }
 
 impl<'a> ResolvedTarget<'a> {
     fn lane(&self) -> &'a Lane {
-        &self.context.lanes[self.transport]
+        &self.context.at.run.lanes[self.transport]
+    }
+
+    fn workload(&self) -> &'a TransportConfig {
+        &self.context.at.run.workload
     }
 
     fn other_transport(&self) -> usize {
@@ -144,19 +130,17 @@ impl<'a> ResolvedTarget<'a> {
     pub fn time_jumps(&self) -> Vec<TimeJump> {
         let jump_to = |at: Time| vec![(at, tr!("Go to that moment"))];
         match self.kind {
-            Packet(..) => self
-                .packet()
-                .map_or_else(Vec::new, |packet| message_jumps((packet.sent, packet.ended))),
-            Delivered(..) => {
-                self.lane().delivered[self.index as usize].map_or_else(Vec::new, jump_to)
+            Packet(..) => {
+                self.packet().map_or_default(|packet| message_jumps((packet.sent, packet.ended)))
             }
+            Delivered(..) => self.lane().delivered[self.index as usize].map_or_default(jump_to),
             Stream(..) => Vec::new(),
-            _ => self.bar().map_or_else(Vec::new, |bar| jump_to(bar.from)),
+            _ => self.bar().map_or_default(|bar| jump_to(bar.from)),
         }
     }
 
     fn describe_packet(&self, transport: &str) -> String {
-        let (workload, lane, now) = (self.context.workload, self.lane(), self.context.now);
+        let (workload, lane, now) = (self.workload(), self.lane(), self.context.at.now);
         let record = &lane.transmissions[self.index as usize];
         let frames: Vec<u32> = record.frames(workload).map(|frame| frame + 1).collect();
         let (number, streams) = (record.shown_number(), text::streams_of(workload, record));
@@ -201,7 +185,7 @@ impl<'a> ResolvedTarget<'a> {
 
     fn describe_stream(&self, transport: &str) -> String {
         let [delivered, waiting, missing] =
-            text::counts(self.context.workload, self.lane(), self.index, self.context.now);
+            text::counts(self.workload(), self.lane(), self.index, self.context.at.now);
         let stall = self.context.measured[self.transport].stalls[self.index as usize];
         tr!(
             "Stream {stream} over {transport}: {count} frame delivered, {waiting} blocked, \
@@ -216,7 +200,7 @@ impl<'a> ResolvedTarget<'a> {
 
     fn describe_delivered(&self, transport: &str) -> Option<String> {
         let (lane, index) = (self.lane(), self.index as usize);
-        let stream = self.context.workload.stream(self.index) + 1;
+        let stream = self.workload().stream(self.index) + 1;
         let at = lane.delivered[index]?;
         let late = at.saturating_sub(lane.due[index].unwrap_or(at));
         let frame = self.index + 1;
@@ -231,7 +215,7 @@ impl<'a> ResolvedTarget<'a> {
                 delay = duration(late.as_us())
             ),
         };
-        let streams = self.context.workload.streams;
+        let streams = self.workload().streams;
         let is_in_batch =
             |(time, other): &&(Time, u32)| *time == at && other % streams == stream - 1;
         let more = lane.deliveries.iter().filter(is_in_batch).count() - 1;
@@ -241,7 +225,7 @@ impl<'a> ResolvedTarget<'a> {
     }
 
     fn describe_bar(&self, transport: &str) -> Option<String> {
-        let stream = self.context.workload.stream(self.index) + 1;
+        let stream = self.workload().stream(self.index) + 1;
         let Bar { from, to, frame } = self.bar()?;
         let length = duration((to - from).as_us());
         let number = frame + 1;
@@ -253,10 +237,10 @@ impl<'a> ResolvedTarget<'a> {
             tr!(
                 "Stream {stream} over {transport}: from {from} s, frame {number} and later frames \
                  wait in the buffer for packet {packet}.",
-                packet = awaited_number(self.context.workload, self.lane(), frame, from)
+                packet = awaited_number(self.workload(), self.lane(), frame, from)
             )
         };
-        let wait = match to == self.context.now {
+        let wait = match to == self.context.at.now {
             true => tr!("The wait has lasted {length} so far."),
             false => tr!("The wait lasted {length}."),
         };
@@ -265,7 +249,7 @@ impl<'a> ResolvedTarget<'a> {
 
     /// Returns the bar of missing or blocked data that the target refers to.
     fn bar(&self) -> Option<Bar> {
-        let (workload, lane, now) = (self.context.workload, self.lane(), self.context.now);
+        let (workload, lane, now) = (self.workload(), self.lane(), self.context.at.now);
         let [missing, waiting] =
             bars(workload, lane, workload.stream(self.index), (Time::ZERO, now));
         let frame = self.index as usize;
@@ -290,7 +274,7 @@ impl<'a> ResolvedTarget<'a> {
     /// Returns the same packet over the other transport, its retransmissions, and the data that
     /// waited for it.
     fn related_to_packet(&self) -> Vec<Target> {
-        let (lanes, index) = (self.context.lanes, self.index as usize);
+        let (lanes, index) = (&self.context.at.run.lanes, self.index as usize);
         let record = &self.lane().transmissions[index];
         let mut out = Vec::new();
         if let Some(number) = record.number {
@@ -302,7 +286,7 @@ impl<'a> ResolvedTarget<'a> {
         }
         out.extend(self.packets_sharing_bytes(record));
         if record.lost.is_some() || record.is_retransmission {
-            for frame in record.frames(self.context.workload) {
+            for frame in record.frames(self.workload()) {
                 out.extend(self.bars_caused_by(frame));
             }
         }
@@ -317,7 +301,7 @@ impl<'a> ResolvedTarget<'a> {
 
     /// Returns the packets that carried bytes of these frames.
     fn packets_carrying(&self, frames: std::ops::Range<u32>) -> Vec<Target> {
-        let workload = self.context.workload;
+        let workload = self.workload();
         let carries =
             |record: &PacketRecord| record.frames(workload).any(|frame| frames.contains(&frame));
         let matching = (0..).zip(&self.lane().transmissions).filter(|(_, record)| carries(record));
@@ -326,7 +310,7 @@ impl<'a> ResolvedTarget<'a> {
 
     /// Returns the bar of a missing frame, and the bars of blocked data that overlap it in time.
     fn bars_caused_by(&self, frame: u32) -> Vec<Target> {
-        let (lane, now, workload) = (self.lane(), self.context.now, self.context.workload);
+        let (lane, now, workload) = (self.lane(), self.context.at.now, self.workload());
         let Some(due) = lane.due[frame as usize] else { return Vec::new() };
         let until = lane.arrived[frame as usize].unwrap_or(now).min(now);
         let mut out = Vec::new();
@@ -347,8 +331,8 @@ impl<'a> ResolvedTarget<'a> {
             return self.packets_carrying(self.index..self.index + 1);
         }
         let Some(bar) = self.bar() else { return Vec::new() };
-        let packet = awaited_packet(self.context.workload, self.lane(), bar.frame, bar.from);
-        packet.map_or_else(Vec::new, |packet| self.packets_sharing_bytes(packet).collect())
+        let packet = awaited_packet(self.workload(), self.lane(), bar.frame, bar.from);
+        packet.map_or_default(|packet| self.packets_sharing_bytes(packet).collect())
     }
 }
 

@@ -6,21 +6,14 @@
 use super::awaited::awaited_number;
 use super::bars::bars;
 use super::measure::Measurements;
+use super::paired_run::PairedRun;
 use super::run::{Lane, PacketRecord};
 use figure::{LogLine, TextAlternative, sentences};
 use i18n::tr;
 use machine::Time;
 use protocols::transport::TransportConfig;
 use scene::number::{decimal, duration};
-use sim::{Intervention, LossReason, MsgId};
-
-/// Returns the label of an intervention.
-pub fn intervention(intervention: &Intervention) -> String {
-    match intervention {
-        Intervention::Drop(MsgId(number)) => tr!("drop packet {number}", number = number + 1),
-        _ => String::new(),
-    }
-}
+use sim::LossReason;
 
 /// Returns the names of the two transports, in lane order.
 pub fn transports() -> [&'static str; 2] {
@@ -60,13 +53,8 @@ pub fn list(numbers: &[u32]) -> String {
 }
 
 /// Returns a lane's event log lines for the interval (`from`, `to`].
-pub fn lines(
-    workload: &TransportConfig,
-    lanes: &[Lane; 2],
-    transport: usize,
-    (from, to): (Time, Time),
-) -> Vec<LogLine> {
-    let (lane, name) = (&lanes[transport], transports()[transport]);
+pub fn lines(workload: &TransportConfig, lane: &Lane, (from, to): (Time, Time)) -> Vec<LogLine> {
+    let name = transports()[lane.transport];
     let ended =
         lane.transmissions.iter().filter(|record| record.ended > from && record.ended <= to);
     let line = |record: &PacketRecord| match record.lost {
@@ -132,32 +120,28 @@ fn retransmission_line(
 pub fn detail_lines(
     workload: &TransportConfig,
     lane: &Lane,
-    name: &str,
     (from, to): (Time, Time),
 ) -> Vec<LogLine> {
+    let name = transports()[lane.transport];
     let in_interval = |at: Time| at > from && at <= to;
     let mut lines = Vec::new();
     for record in &lane.transmissions {
         if in_interval(record.sent) {
-            lines.push((
-                record.sent,
-                tr!("{name} sends {packet}", packet = packet(workload, record)),
-            ));
+            let text = tr!("{name} sends {packet}", packet = packet(workload, record));
+            lines.push(LogLine::minor(record.sent, text));
         }
         if in_interval(record.ended) && record.lost.is_none() && !record.is_retransmission {
-            lines.push((
-                record.ended,
-                tr!("{name} receives {packet}", packet = packet(workload, record)),
-            ));
+            let text = tr!("{name} receives {packet}", packet = packet(workload, record));
+            lines.push(LogLine::minor(record.ended, text));
         }
     }
     for &(at, frame) in lane.deliveries.iter().filter(|(at, _)| in_interval(*at)) {
         let stream = workload.stream(frame) + 1;
         let frame = frame + 1;
         let text = tr!("{name} delivers frame {frame} of stream {stream} to the application");
-        lines.push((at, text));
+        lines.push(LogLine::minor(at, text));
     }
-    lines.into_iter().map(|(at, text)| LogLine::minor(at, text)).collect()
+    lines
 }
 
 /// Counts the frames of a stream that are delivered, blocked and missing at `now`.
@@ -205,11 +189,11 @@ pub fn bar_label(stream: u32, symbol: &str) -> String {
 
 /// Returns a table with a row for each stream of each transport.
 pub fn text_alternative(
-    workload: &TransportConfig,
-    lanes: &[Lane; 2],
+    run: &PairedRun,
     measured: &[Measurements; 2],
     now: Time,
 ) -> TextAlternative {
+    let PairedRun { workload, lanes, .. } = run;
     let mut rows = Vec::new();
     for ((lane, measured), name) in lanes.iter().zip(measured).zip(transports()) {
         for stream in 0..workload.streams {

@@ -2,7 +2,7 @@
 
 use super::paired_run::{PairedRun, dropped};
 use super::report::{TRANSPORTS, VERDICTS};
-use super::run::{LinkConfig, PacketRecord, QUIC, TCP, setups};
+use super::run::{PacketRecord, QUIC, TCP, setups};
 use super::target::{HolTarget, TargetConstructor, lane_target};
 use super::text::stream_numbers;
 use diagram_kit::trace::{Tracer, Wording};
@@ -15,12 +15,9 @@ use sim::{InFlightMessage, LossReason, MsgId, NodeNames, Setup, SimEvent, World}
 
 /// Calls `each` with every event in chronological order. Both runs are replayed, because lanes do
 /// not record acknowledgements and timers.
-pub fn trace(paired: &PairedRun, link_config: &LinkConfig, each: &mut dyn FnMut(&TraceEvent)) {
-    let (tcp, quic) = setups(
-        &paired.workload,
-        link_config,
-        &paired.inputs().iter().filter_map(dropped).collect(),
-    );
+pub fn trace(paired: &PairedRun, each: &mut dyn FnMut(&TraceEvent)) {
+    let drops = paired.inputs().iter().filter_map(dropped).collect();
+    let (tcp, quic) = setups(&paired.workload, &paired.link_config, &drops);
     let mut events = Vec::new();
     LaneWording { paired, transport: TCP }.replay(&tcp, &mut events);
     LaneWording { paired, transport: QUIC }.replay(&quic, &mut events);

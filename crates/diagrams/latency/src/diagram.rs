@@ -137,12 +137,6 @@ pub fn predicted_latency(settings: &Settings, sites: &Sites, client: usize) -> L
     })
 }
 
-/// Returns the closed-form latency of the reader's client.
-fn own_prediction(params: &Params) -> LatencyModel {
-    let sites = params.texts.sites();
-    predicted_latency(&params.values, sites, sites.own_client_index)
-}
-
 /// Returns true if all requests are interventions.
 pub fn is_scripted(params: &Params) -> bool {
     params.values.clients.pace == Pace::Manual
@@ -155,9 +149,8 @@ impl ClusterDiagram for Latency {
 
     fn config(params: &Params) -> ClusterConfig<'_, Store> {
         let (settings, sites) = (&params.values, params.texts.sites());
-        let server = store(settings, sites);
         ClusterConfig {
-            server,
+            server: store(settings, sites),
             servers: sites.servers.len() as u64,
             network: sites,
             faults: &settings.faults,
@@ -325,8 +318,7 @@ impl ClusterDiagram for Latency {
 
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
         let (params, report) = (at.params, &at.report);
-        let mut verdicts = Vec::new();
-        verdicts.extend(guarantee::verdict(&params.values, report));
+        let mut verdicts = Vec::from_iter(guarantee::verdict(&params.values, report));
         let mut linearizable = report.linearizability();
         if !params.values.level.is_linearizable() && linearizable.status == VerdictStatus::Violated
         {
@@ -345,7 +337,7 @@ impl ClusterDiagram for Latency {
         let (params, report) = (at.params, &at.report);
         let sites = params.texts.sites();
         let client = sites.own_client();
-        let predicted = own_prediction(params);
+        let predicted = predicted_latency(&params.values, sites, sites.own_client_index);
         let mut metrics = Vec::new();
         // Each entry is true for writes, and has the ids and labels of three metrics.
         let names = [

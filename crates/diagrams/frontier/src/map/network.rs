@@ -4,7 +4,7 @@ use super::{DesignMap, Places};
 use diagram_kit::cast::{Fill, Side, Status, Value};
 use diagram_kit::network::{Actor, Body, ClientBody, Network, NodeBody, Role, Transit};
 use figure::RunTarget;
-use machine::{NodeId, NodeSet, Time};
+use machine::{NodeId, NodeSet};
 use scene::{Beat, Color, Playback, Rect, Scene};
 
 impl DesignMap<'_> {
@@ -86,17 +86,8 @@ impl DesignMap<'_> {
     /// Returns the messages of the followed request, and those that the caption is about.
     fn messages(&self) -> Vec<Transit> {
         let followed = self.followed_request.iter().flat_map(|(request, _)| &request.messages);
-        let mut messages: Vec<Transit> = followed
-            .map(|it| Transit {
-                id: it.id,
-                ends: (it.from, it.to),
-                sent: it.sent,
-                ended: it.ended.unwrap_or(Time::MAX),
-                loss: it.loss,
-                role: Role::Followed,
-                symbol: "",
-            })
-            .collect();
+        let mut messages: Vec<Transit> =
+            followed.map(|it| Transit { loss: it.loss, ..it.followed("") }).collect();
         if let Some(live) = self.live {
             let mut others = live.monitor.snapshot().transits(&|_, _| Role::Routine);
             others.retain(|other| {
