@@ -6,7 +6,7 @@ use super::other_run::OtherRun;
 use super::params::{Conflict, Mode, Params, SLOPPY_COPIES, Size};
 use super::replication::{self, ReplicationOutcome};
 use super::target::CapTarget;
-use super::{ENTRY, ViewId, far_side, instants, panes, vectors, waiting_run};
+use super::{ENTRY, ViewId, far_side, instants, panes, vectors};
 use figure::curves::{Measure, Sample, Series};
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::sketch::{Detail, Sketch};
@@ -35,8 +35,6 @@ const FIRST_ATTEMPT: &str = "first-attempt";
 pub struct Cap {
     /// The run of the other store, once the reader has opened the summary.
     other: Option<OtherRun>,
-    /// The run that replaces it in the summary, if its store is not ready for the script.
-    waiting: waiting_run::Cache,
 }
 
 impl ClusterDiagram for Cap {
@@ -55,9 +53,7 @@ impl ClusterDiagram for Cap {
         let area = bounds.inset(if scene.is_narrow() { 8.0 } else { 20.0 }, 8.0);
         scene.rect(bounds, 0.0, Style::fill(Color::Surface));
         match ViewId::of(frame) {
-            ViewId::Cluster => {
-                panes::draw((&mut self.other, &mut self.waiting), &mut context, frame.zoom, scene);
-            }
+            ViewId::Cluster => panes::draw(&mut self.other, &mut context, frame.zoom, scene),
             ViewId::Logs => context.draw_view(shared_view::LOGS, bounds, frame.zoom, scene),
             ViewId::Instants => {
                 let report = context.monitor.report(context.run, Time::ZERO);

@@ -16,7 +16,6 @@ mod sides;
 mod summary;
 mod target;
 mod vectors;
-mod waiting_run;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;

@@ -1,10 +1,9 @@
 //! The panes of the main picture.
 
 use super::diagram::Cap;
-use super::other_run::{self, OtherRun};
+use super::other_run::OtherRun;
 use super::params::Mode;
 use super::summary;
-use super::waiting_run::{self, WaitingRun};
 use figure::Pane;
 use figure::panes::{Place, SUMMARY};
 use figure::run::Run as _;
@@ -35,9 +34,9 @@ pub const PANES: &[Pane] = &[
     },
 ];
 
-/// Draws the chosen panes. The summary keeps the runs of the other store in the two caches.
+/// Draws the chosen panes. The summary keeps the run of the other store in `cache`.
 pub fn draw(
-    (cache, waiting): (&mut Option<OtherRun>, &mut waiting_run::Cache),
+    cache: &mut Option<OtherRun>,
     context: &mut DrawContext<'_, Cap>,
     zoom: f32,
     scene: &mut Scene,
@@ -54,7 +53,7 @@ pub fn draw(
             let area = Rect::around(area.center(), area.w / 2.0, height / 2.0);
             context.monitor.draw_strip(context.run, (area, zoom), scene);
         } else {
-            draw_summary(cache, waiting, context, scene);
+            draw_summary(OtherRun::cached(cache, context), context, scene);
         }
     });
 }
@@ -71,24 +70,13 @@ fn make_room_for_lanes(strip_height: f32, scene: &mut Scene) {
     }
 }
 
-fn draw_summary(
-    cache: &mut Option<OtherRun>,
-    waiting: &mut waiting_run::Cache,
-    context: &DrawContext<'_, Cap>,
-    scene: &mut Scene,
-) {
+fn draw_summary(other: &OtherRun, context: &DrawContext<'_, Cap>, scene: &mut Scene) {
     let (run, mode) = (context.run, context.params.mode);
     let (now, end) = (run.now(), run.computed_until());
     let own = context.monitor.report(run, now);
     // The stores answer at different times, and playback rests on the chosen one's last answer.
     let is_over = context.params.clients.pace == Pace::Manual
         && own.operations().iter().all(|it| it.ended_by(now).is_some());
-    let until = if is_over { end } else { now };
-    let (other, until) = match WaitingRun::cached(waiting, context) {
-        Some(waiting) => (&waiting.other, waiting.time_at(until)),
-        None => (other_run::cached(cache, context), until),
-    };
-    let (own, other) =
-        (Some(own), (other.run.computed_until() >= until).then(|| other.report(until)));
+    let (own, other) = (Some(own), other.report(if is_over { end } else { now }));
     summary::draw(mode, if mode == Mode::Cp { [own, other] } else { [other, own] }, scene);
 }

@@ -32,10 +32,7 @@ fn profile(settings: &ProductSettings, _: &InSync) -> Profile {
 }
 
 fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStore {
-    elected::store(model(deployment.servers(), settings.timestamped.read_at), deployment)
-}
-
-fn model(servers: u8, read_at: ReadAt) -> Elected {
+    let (servers, read_at) = (deployment.servers(), settings.timestamped.read_at);
     let past = ReadData::Past { staleness: Time::ms(4_200), closed_after: Time::s(3) };
     let (reader, read_data, heartbeat) = match read_at {
         ReadAt::Current => (Reader::Leader, ReadData::Leased, Time::s(1)),
@@ -43,7 +40,7 @@ fn model(servers: u8, read_at: ReadAt) -> Elected {
         ReadAt::Past => (Reader::Home, past, Time::ms(200)),
     };
     let lease = Time::s(3);
-    Elected {
+    let model = Elected {
         reader,
         read_data,
         failover: Failover::Retry,
@@ -52,5 +49,6 @@ fn model(servers: u8, read_at: ReadAt) -> Elected {
         max_offset: MAX_OFFSET,
         request_timeout: Time::s(60),
         ..Elected::new(servers, heartbeat, Time::s(2)..=Time::s(4))
-    }
+    };
+    elected::store(model, deployment)
 }

@@ -44,12 +44,9 @@ fn profile(settings: &ProductSettings, _: &InSync) -> Profile {
 }
 
 fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStore {
-    elected::store(model(deployment.servers(), settings.etcd.read), deployment)
-}
-
-fn model(servers: u8, read: EtcdRead) -> Elected {
+    let (servers, read) = (deployment.servers(), settings.etcd.read);
     let election = Time::s(1);
-    Elected {
+    let model = Elected {
         read_data: match read {
             EtcdRead::Linearizable => ReadData::Confirmed,
             EtcdRead::Serializable => ReadData::Committed,
@@ -61,5 +58,6 @@ fn model(servers: u8, read: EtcdRead) -> Elected {
         quorum_check: QuorumCheck::Every(election),
         request_timeout: Time::s(5) + election * 2,
         ..Elected::new(servers, Time::ms(100), election..=election * 2)
-    }
+    };
+    elected::store(model, deployment)
 }

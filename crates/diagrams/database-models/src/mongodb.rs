@@ -80,11 +80,8 @@ fn profile(settings: &ProductSettings, _: &InSync) -> Profile {
 }
 
 fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStore {
-    elected::store(model(deployment.servers(), &settings.mongodb), deployment)
-}
-
-fn model(servers: u8, settings: &MongoDb) -> Elected {
-    Elected {
+    let (servers, settings) = (deployment.servers(), &settings.mongodb);
+    let model = Elected {
         reader: match settings.from {
             MongoFrom::Primary => Reader::Leader,
             MongoFrom::Secondary => Reader::Follower,
@@ -109,7 +106,8 @@ fn model(servers: u8, settings: &MongoDb) -> Elected {
         is_causal: settings.is_causal,
         selection_timeout: Time::s(30),
         ..Elected::new(servers, Time::s(2), Time::s(10)..=Time::ms(11_500))
-    }
+    };
+    elected::store(model, deployment)
 }
 
 fn refusal(settings: &ProductSettings, sites: &Sites) -> Option<Refusal> {

@@ -79,15 +79,12 @@ fn profile(settings: &ProductSettings, _: &InSync) -> Profile {
 }
 
 fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStore {
-    elected::store(model(deployment.servers(), &settings.mysql), deployment)
-}
-
-fn model(servers: u8, settings: &MySql) -> Elected {
+    let (servers, settings) = (deployment.servers(), &settings.mysql);
     let (level, is_detailed) = (settings.consistency, settings.model == MySqlModel::Detailed);
     let (expulsion, election) = settings.model.expulsion();
     // Both times are measured on real servers.
     let standalone_after = (!settings.starts_read_only).then_some(Time::s(70));
-    Elected {
+    let model = Elected {
         read_data: match level {
             MySqlConsistency::Before => ReadData::Confirmed,
             _ => ReadData::Committed,
@@ -102,5 +99,6 @@ fn model(servers: u8, settings: &MySql) -> Elected {
         synchronizes_writes: is_detailed && level == MySqlConsistency::Before,
         rejoin: is_detailed.then_some(Rejoin { earliest: Time::s(16), standalone_after }),
         ..Elected::new(servers, Time::s(1), expulsion..=election)
-    }
+    };
+    elected::store(model, deployment)
 }

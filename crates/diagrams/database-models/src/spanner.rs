@@ -29,13 +29,9 @@ fn profile(settings: &ProductSettings, _: &InSync) -> Profile {
 }
 
 fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStore {
-    let read_at = settings.timestamped.read_at;
-    elected::store(model(deployment.servers(), read_at, deployment.uncertainty), deployment)
-}
-
-fn model(servers: u8, read_at: ReadAt, uncertainty: Time) -> Elected {
+    let (servers, read_at) = (deployment.servers(), settings.timestamped.read_at);
     let lease = Time::s(10);
-    Elected {
+    let model = Elected {
         read_data: match read_at {
             ReadAt::Current => ReadData::Leased,
             ReadAt::Past => ReadData::Past { staleness: Time::s(10), closed_after: Time::ZERO },
@@ -43,7 +39,8 @@ fn model(servers: u8, read_at: ReadAt, uncertainty: Time) -> Elected {
         acknowledgement: Acknowledgement::CommitWait,
         failover: Failover::Retry,
         lease: Some(lease),
-        max_offset: uncertainty * 2,
+        max_offset: deployment.uncertainty * 2,
         ..Elected::new(servers, Time::s(1), lease..=Time::s(12))
-    }
+    };
+    elected::store(model, deployment)
 }

@@ -36,13 +36,6 @@ struct Timeline<'a> {
     now: Time,
 }
 
-/// Returns the style of a box that holds a value, and the colour of the text in it.
-fn box_styles(is_newest: bool) -> (Style, Color) {
-    let (outline, fill) =
-        if is_newest { (Color::Blue, Color::Blue) } else { (Color::Ink, Color::Surface) };
-    (Style::stroke(outline, 1.5).filled(fill), scene::tokens::text_on(fill))
-}
-
 /// Draws the view over the whole scene. It spans the followed `trips`.
 pub fn draw(
     canvas: &Canvas<'_>,
@@ -107,11 +100,6 @@ fn color(trip: &Trip<'_>) -> Color {
     if is_correct { Color::Ink } else { Color::Red }
 }
 
-/// Draws the first wording that fits near `at`. A crowded timeline omits the label.
-fn label(scene: &mut Scene, room: Rect, at: Point, wordings: &[&str], color: Color) -> bool {
-    try_fit(scene, room, at, wordings, TEXT.color(color)).is_some()
-}
-
 impl Timeline<'_> {
     fn x(&self, at: Time) -> f32 {
         let since_start = |at: Time| at.saturating_sub(self.start).as_us() as f32;
@@ -167,8 +155,9 @@ impl Timeline<'_> {
         let is_shown = x < right && (is_cache || holding.value != NEVER_WRITTEN);
         let Some(track) = self.track(service).filter(|_| is_shown) else { return };
         let bar = Rect { x, w: right - x, ..track };
-        let (body, ink) = box_styles(is_last);
-        scene.rect(bar, 0.0, body);
+        let (outline, fill) =
+            if is_last { (Color::Blue, Color::Blue) } else { (Color::Ink, Color::Surface) };
+        scene.rect(bar, 0.0, Style::stroke(outline, 1.5).filled(fill));
         if bar.w < LABELLED_WIDTH_MIN {
             return;
         }
@@ -180,7 +169,14 @@ impl Timeline<'_> {
             tr!("{value}, still cached")
         };
         let wordings: [&str; 3] = [&full, &value, &text::value(holding.value)];
-        label(scene, bar.inset(2.0, 0.0), bar.center(), &wordings[usize::from(!is_cache)..], ink);
+        let style = TEXT.color(scene::tokens::text_on(fill));
+        try_fit(
+            scene,
+            bar.inset(2.0, 0.0),
+            bar.center(),
+            &wordings[usize::from(!is_cache)..],
+            style,
+        );
     }
 
     /// Draws a write up to its store, or a read's value down from the service that supplied it.
@@ -221,7 +217,7 @@ impl Timeline<'_> {
 
     fn label_line(&self, at: Point, words: &str, color: Color, scene: &mut Scene) -> bool {
         let room = Rect::new(0.0, at.y - LINE_HEIGHT / 2.0, self.plot.right(), LINE_HEIGHT);
-        label(scene, room, at, &[words], color)
+        try_fit(scene, room, at, &[words], TEXT.color(color)).is_some()
     }
 
     /// Draws a bracket from the end of the write that a read has missed to the start of that read.

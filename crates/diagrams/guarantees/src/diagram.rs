@@ -105,17 +105,6 @@ impl Guarantees {
         })
     }
 
-    fn graph(&self, params: &Params) -> &Graph {
-        let (graph, _) = self.computed(params);
-        graph
-    }
-
-    /// Returns the guarantees of all services together.
-    fn whole_chain(&self, params: &Params) -> &Composition {
-        let (_, composed) = self.computed(params);
-        &composed[0]
-    }
-
     /// Returns the violation of the upper bound on an axis, if one had occurred by `now`.
     pub fn bound_violation(&self, axis: Axis, now: Time) -> Option<&PropertyViolation> {
         violated_by(&self.findings.as_ref()?.upper_bound[axis as usize], now)
@@ -155,7 +144,8 @@ impl Guarantees {
 
     /// Returns the menu of a guarantee that is weaker in the chain than in any one service.
     fn counterexample(&self, params: &Params, axis: u8) -> Option<Vec<MenuItem>> {
-        let id = self.whole_chain(params).examples.get(usize::from(axis)).copied().flatten()?;
+        let (_, composed) = self.computed(params);
+        let id = composed[0].examples.get(usize::from(axis)).copied().flatten()?;
         let open = Action::Example(id.to_owned());
         Some(vec![MenuItem::in_menu(open, tr!("Open the counterexample"))])
     }
@@ -224,9 +214,9 @@ impl ClusterDiagram for Guarantees {
     }
 
     fn on_checked(&mut self, params: &Params, report: Option<&ClusterReport<'_>>) {
-        let composition = self.whole_chain(params);
+        let (graph, composed) = self.computed(params);
         let network = &params.values.network;
-        let mut expiries = self.graph(params).services.graph.iter().filter_map(|it| it.expiry);
+        let mut expiries = graph.services.graph.iter().filter_map(|it| it.expiry);
         let has_expiry = expiries.any(|at| at <= params.values.length);
         self.findings = report.map(|report| {
             // The services' availability does not cover faults of the network or of the servers,
@@ -235,20 +225,16 @@ impl ClusterDiagram for Guarantees {
                 || report.was_partitioned()
                 || network.loss > Ratio::ppm(0);
             let checks_availability = !faults && !has_expiry;
-            Findings::of(report, composition, checks_availability)
+            Findings::of(report, &composed[0], checks_availability)
         });
     }
 
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
         let (params, report) = (at.params, &at.report);
-        let graph = self.graph(params);
+        let (graph, _) = self.computed(params);
         let narrator = Narrator::new(at.run, report);
-        narration::narrate(
-            (params, graph),
-            &narrator,
-            report,
-            &trips::followed(params, graph, &narrator, report),
-        )
+        let trips = trips::followed(params, graph, &narrator, report);
+        narration::narrate((params, graph), &narrator, report, &trips)
     }
 
     fn recolor_values(&self, report: &ClusterReport<'_>, values: &mut Vec<ColoredValue>) {
@@ -263,7 +249,7 @@ impl ClusterDiagram for Guarantees {
 
     fn describe(&self, params: &Params, _run: &Run<Services>, target: &Target) -> Option<String> {
         let ChainTarget::Service(index) = target.decode()? else { return None };
-        let graph = self.graph(params);
+        let (graph, _) = self.computed(params);
         (usize::from(index) < graph.standalone.len()).then(|| graph.describe_service(index))
     }
 
@@ -277,7 +263,7 @@ impl ClusterDiagram for Guarantees {
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
-        let graph = self.graph(params);
+        let (graph, _) = self.computed(params);
         let items = match target.decode() {
             None if target.is_empty() => Some(graph.figure_menu()),
             Some(ChainTarget::Service(index)) => graph.service_menu(index),

@@ -115,20 +115,10 @@ impl<'a> ChainOutcome<'a> {
         self.at.params.values.clients.pace == Pace::Manual
     }
 
-    /// Passes the narrator of a finished request to `describe`.
-    fn narrate<T>(
-        &self,
-        request: usize,
-        describe: impl FnOnce(&TripNarrator<'_>) -> T,
-    ) -> Option<T> {
-        let (graph, report) = (self.graph, &self.at.report);
-        let trip = &Trip::of(
-            &report.operations()[request],
-            graph,
-            report,
-            trips::client_delay(self.at.params),
-        )?;
-        Some(describe(&TripNarrator { graph, report, trip }))
+    /// Returns the trip of a finished request.
+    fn trip(&self, request: usize) -> Option<Trip<'_>> {
+        let ClusterAt { params, report, .. } = &self.at;
+        Trip::of(&report.operations()[request], self.graph, report, trips::client_delay(params))
     }
 
     fn violation_headline(
@@ -372,10 +362,9 @@ impl Outcome for ChainOutcome<'_> {
             Finding::Kept { stale, .. } => stale,
             Finding::Unchecked | Finding::NoRead { .. } | Finding::Expired { .. } => return None,
         };
-        match stale {
-            Some((age, read)) => self.narrate(read, |it| it.stale_reason(age)),
-            None => self.composition_reason(),
-        }
+        let Some((age, read)) = stale else { return self.composition_reason() };
+        let (graph, report) = (self.graph, &self.at.report);
+        Some(TripNarrator { graph, report, trip: &self.trip(read)? }.stale_reason(age))
     }
 
     fn explanation(&self) -> Option<Explanation> {
@@ -411,7 +400,9 @@ impl Outcome for ChainOutcome<'_> {
             _ => None,
         };
         let is_store_fresh = self.composition.offered[Axis::Recency] == FRESH;
-        read.and_then(|read| self.narrate(read, |it| it.read_caption(is_store_fresh))?)
+        let (graph, trip) = (self.graph, read.and_then(|read| self.trip(read)));
+        trip.as_ref()
+            .and_then(|trip| TripNarrator { graph, report, trip }.read_caption(is_store_fresh))
             .or_else(|| Some(self.explanation()?.cause))
             .or_else(|| report.caption(&report.operations()[self.finding.failed_request()?]))
             .unwrap_or_else(|| self.headline().sentence)

@@ -174,12 +174,6 @@ impl Vector {
         self
     }
 
-    /// Returns true if this vector promises no more than `other` on every axis.
-    #[must_use]
-    pub fn at_most(self, other: Self) -> bool {
-        Axis::ALL.iter().all(|&axis| axis.at_most(self[axis], other[axis]))
-    }
-
     /// Formats all components, with the names of their axes.
     #[must_use]
     pub fn text(self) -> String {

@@ -63,7 +63,7 @@ impl Auxiliary {
         // fixed values for both.
         let mut repeated = params.values.without_prices();
         repeated.select(Setup::Log);
-        let [repetitions_stamp, tests_stamp] = [&repeated, experiment.settings()].map(|settings| {
+        let [repetitions_stamp, tests_stamp] = [&repeated, &experiment.settings].map(|settings| {
             let mut conditions = params.clone();
             settings.clone_into(&mut conditions.values);
             // A link leaves out default regions, which other settings choose.

@@ -5,11 +5,11 @@
 //! The reader's *prices* turn those measurements into a yearly cost, and affect no run.
 
 use super::auxiliary::Auxiliary;
-use super::class::{self, DuringPartition, PA_EC, PA_EL, PC_EL};
+use super::class::{self, PA_EC, PA_EL, PC_EL};
 use super::cost::Cost;
 use super::finding::{Finding, PacelcOutcome};
 use super::leaf_runs::LeafRuns;
-use super::measurements::{Measurement, ShownRun};
+use super::measurements::Measurement;
 use super::params::{Homes, Params, Settings};
 use super::requests::{PARTITIONED, Tally};
 use super::target::PacelcTarget;
@@ -27,7 +27,7 @@ use figure::{
     Action, Cue, Entry, Frame, MenuItem, Metric, Outcome, TextAlternative, Verdict, VerdictStatus,
 };
 use i18n::tr;
-use machine::{NodeId, Ratio, Time};
+use machine::{NodeId, Time};
 use params::{ChoiceOrServers, Warning};
 use protocols::store::client;
 use scene::{Color, Scene, Style, Target};
@@ -72,7 +72,7 @@ pub fn cluster_config<'a>(
 
 /// Returns true if the selected store discards one of two concurrent writes by design.
 pub fn discards_writes(params: &Params) -> bool {
-    Pacelc::config(params).server.discards_concurrent_writes()
+    Pacelc::config(params).server.design().discards_concurrent_writes
 }
 
 impl Pacelc {
@@ -97,14 +97,6 @@ impl Pacelc {
         let (outages, auxiliary) = (&at.report.record.outages(Time::MAX), &self.auxiliary);
         Tree { at, monitor, leaf_runs, outages, auxiliary, lost_writes, play: context.play }
             .draw(scene);
-    }
-
-    /// Returns the first half of the selected store's class: as measured, or else as designed.
-    fn choice_in_partition(&self, params: &Params) -> DuringPartition {
-        let store = params.values.store;
-        let measured = self.auxiliary.of(store).map(Measurement::class_or_design);
-        let (choice, _) = measured.unwrap_or_else(|| params.values.switches());
-        choice
     }
 }
 
@@ -311,7 +303,10 @@ impl ClusterDiagram for Pacelc {
     }
 
     fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn Outcome + 'a> {
-        let mut outcome = PacelcOutcome::new(at, self.choice_in_partition(at.params));
+        // The store's class is as measured, or else as designed.
+        let measured = self.auxiliary.of(at.params.values.store).map(Measurement::class_or_design);
+        let (choice, _) = measured.unwrap_or_else(|| at.params.values.switches());
+        let mut outcome = PacelcOutcome::new(at, choice);
         if let Some(runs) = at.params.values.is_forked().then(|| self.leaf_runs(at)).flatten() {
             let requests = &runs.of_leaf(runs.pair(1 - PARTITIONED)[0]).requests;
             outcome.otherwise =
@@ -321,20 +316,10 @@ impl ClusterDiagram for Pacelc {
     }
 
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
-        let (params, report) = (at.params, &at.report);
-        let shown = ShownRun {
-            report,
-            discards: discards_writes(params),
-            has_faults: report.was_partitioned()
-                || report.has_crash_or_pause()
-                || params.values.network.loss > Ratio::ZERO,
-        };
-        let measured = self.auxiliary.of(params.values.store);
-        let mut verdicts = vec![measured.map_or_else(
-            || missing_class_verdict(&params.values),
-            |measurement| measurement.verdict(&shown),
-        )];
-        verdicts.extend(report.verdicts());
+        let settings = &at.params.values;
+        let class = self.auxiliary.of(settings.store).map(|it| it.verdict(at));
+        let mut verdicts = vec![class.unwrap_or_else(|| missing_class_verdict(settings))];
+        verdicts.extend(at.report.verdicts());
         verdicts
     }
 
@@ -396,25 +381,19 @@ impl ClusterDiagram for Pacelc {
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
-        if let Some(PacelcTarget::Store(id)) = target.decode() {
-            let store = Setup::ALL.iter().find(|store| store.id() == id);
-            let run = |store: &Setup| {
-                let query = format!("store={}", store.id());
-                MenuItem::direct(Action::Set(query), tr!("Run this store"))
-            };
-            return store.map(run).into_iter().collect();
-        }
-        if let Some(PacelcTarget::Product(id)) = target.decode() {
-            return vec![MenuItem::direct(Action::Set(format!("db={id}")), tr!("Run this store"))];
-        }
-        if let Some(PacelcTarget::Leaf(id)) = target.decode() {
-            let leaf = leaf::ALL.iter().find(|leaf| leaf.id == id);
-            let choose = |leaf: &leaf::Leaf| {
-                MenuItem::direct(Action::Set(leaf.query.to_owned()), tr!("Make this choice"))
-            };
-            return leaf.map(choose).into_iter().collect();
-        }
-        params.texts.sites().menu(target)
+        let (query, label) = match target.decode() {
+            Some(PacelcTarget::Store(id)) => {
+                let is_known = Setup::ALL.iter().any(|store| store.id() == id);
+                (is_known.then(|| format!("store={id}")), tr!("Run this store"))
+            }
+            Some(PacelcTarget::Product(id)) => (Some(format!("db={id}")), tr!("Run this store")),
+            Some(PacelcTarget::Leaf(id)) => {
+                let leaf = leaf::ALL.iter().find(|leaf| leaf.id == id);
+                (leaf.map(|leaf| leaf.query.to_owned()), tr!("Make this choice"))
+            }
+            _ => return params.texts.sites().menu(target),
+        };
+        Vec::from_iter(query.map(|query| MenuItem::direct(Action::Set(query), label)))
     }
 
     fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {

@@ -8,12 +8,13 @@
 //! minority loses its links to all servers but the controller, so the set shrinks to its minimum
 //! size. In the second half, the minority is cut off from the controller too.
 
+use super::followed::{is_read, latency};
 use super::params::Settings;
 use super::{defaults, diagram};
 use diagram_kit::batch::AuxiliaryRun;
 use machine::command::Request;
 use machine::{NodeId, NodeSet, Time};
-use protocols::store::client::{Key, Op, Outcome};
+use protocols::store::client::{Key, Outcome};
 use sim::{Input, Intervention};
 use store_kit::cluster::param_groups::{Pace, Partition};
 use store_kit::cluster::{
@@ -35,14 +36,14 @@ const RATE_MAX: u64 = 20;
 pub struct Experiment {
     /// The workload, the delays, the stores' settings and the first seed. All other settings have
     /// their default values.
-    settings: Settings,
+    pub settings: Settings,
     sites: Sites,
     /// The replicas on the minority side of the partition.
     minority: NodeSet,
     /// The start of the partition.
     start: Time,
     /// The length of each half of the partition. An election fits into the first half.
-    half: Time,
+    pub half: Time,
     /// In the staged test, the controller that the minority can still reach during the first half.
     /// It is `None` for a plain partition.
     staged_controller: Option<NodeId>,
@@ -165,16 +166,6 @@ impl Experiment {
         })
     }
 
-    /// Returns the settings of the test runs.
-    pub fn settings(&self) -> &Settings {
-        &self.settings
-    }
-
-    /// Returns the length of each half of the partition.
-    pub fn half(&self) -> Time {
-        self.half
-    }
-
     fn is_staged(&self) -> bool {
         self.staged_controller.is_some()
     }
@@ -237,10 +228,7 @@ impl Experiment {
     /// Checks the history of a finished test run of `store`.
     pub fn observe(&self, store: Setup, run: &TestRun) -> Observation {
         let is_staged = run.key;
-        match self.staged(store) {
-            Some(staged) if is_staged => staged.check(run),
-            _ => self.check(run),
-        }
+        self.staged(store).filter(|_| is_staged).as_ref().unwrap_or(self).check(run)
     }
 
     fn check(&self, run: &TestRun) -> Observation {
@@ -260,7 +248,7 @@ impl Experiment {
             }
         };
         let diverged_keys = self.diverged_keys(ops);
-        let discards = run.setup.machine.server.discards_concurrent_writes();
+        let discards = run.setup.machine.server.design().discards_concurrent_writes;
         // Last-writer-wins also discards writes without a partition. Only a conflict between the
         // two sides counts here, and such a conflict is resolved after the heal.
         let since = if discards { self.heal_time() } else { self.start };
@@ -269,7 +257,7 @@ impl Experiment {
             can_count && self.lost_since(record, op, since)
         };
         let healthy = || ops.iter().filter(|op| op.answered_by(self.start));
-        let reads = || healthy().filter(|op| matches!(op.op, Op::Read(_)));
+        let reads = || healthy().filter(|op| is_read(op));
         Observation {
             clients: self
                 .clients()
@@ -354,8 +342,4 @@ fn around_leader(sites: &Sites, candidates: NodeSet, count: usize) -> NodeSet {
         (server != leader, sites.round_trip(leader, server), server)
     });
     nearest.into_iter().take(count).collect()
-}
-
-fn latency(op: &ClientOperation) -> Time {
-    op.ended.map_or(Time::ZERO, |ended| ended - op.invoked)
 }

@@ -9,6 +9,7 @@
 
 use super::class::{self, DuringPartition, Otherwise, PacelcClass};
 use super::cost::Cost;
+use super::diagram::{Pacelc, discards_writes};
 use super::experiment::{ClientResult, Consistency, Experiment, Observation, RUNS, Shares};
 use super::params::Settings;
 use consistency::analysis::statistics::percentile;
@@ -17,7 +18,7 @@ use figure::{Verdict, VerdictStatus, sentences};
 use i18n::{tr, translate};
 use machine::{Ratio, Time};
 use std::collections::BinaryHeap;
-use store_kit::cluster::ClusterReport;
+use store_kit::cluster::ClusterAt;
 use store_kit::setups::Setup;
 
 /// One choice of a class with the evidence for it, or the reason why the runs did not test it. Both
@@ -67,7 +68,7 @@ impl Measurement {
             [false, true].map(|in_minority| shares(&|client| client.in_minority == in_minority));
         let overall = shares(&|_| true);
         let designed @ (designed_partitioned, designed_otherwise) =
-            experiment.settings().design_of(store);
+            experiment.settings.design_of(store);
         let otherwise = classify_healthy(plain, designed_otherwise);
         let is_ec = matches!(otherwise, Ok((Otherwise::Consistent, _)));
         let partitioned = classify_partition(&runs, designed_partitioned, is_ec, overall);
@@ -82,7 +83,7 @@ impl Measurement {
         runs.truncate(RUNS);
         Self {
             store,
-            product: experiment.settings().product.db,
+            product: experiment.settings.product.db,
             designed,
             latency,
             sides,
@@ -92,7 +93,7 @@ impl Measurement {
             otherwise,
             runs,
             was_staged,
-            half: experiment.half(),
+            half: experiment.half,
         }
     }
 
@@ -122,8 +123,8 @@ impl Measurement {
     }
 
     /// Returns the verdict that names the class, unless the run on screen has refuted that class.
-    pub fn verdict(&self, shown: &ShownRun<'_>) -> Verdict {
-        if let Some(refutation) = self.class().and_then(|class| shown.refutation(class)) {
+    pub fn verdict(&self, shown: ClusterAt<'_, Pacelc>) -> Verdict {
+        if let Some(refutation) = self.class().and_then(|class| refutation(class, shown)) {
             return refutation;
         }
         let staged = match self.was_staged {
@@ -151,51 +152,36 @@ impl Measurement {
     }
 }
 
-/// The run on screen, as evidence against a class.
-pub struct ShownRun<'a> {
-    /// The results up to the playhead.
-    pub report: &'a ClusterReport<'a>,
-    /// True if the store discards one of two concurrent writes by design.
-    pub discards: bool,
-    /// True if the run has a partition, a crash, a pause or lost messages.
-    pub has_faults: bool,
-}
-
-impl ShownRun<'_> {
-    /// Returns the verdict against `class`, if the run has an anomaly that the class rules out.
-    fn refutation(&self, class: PacelcClass) -> Option<Verdict> {
-        let (partitioned, otherwise) = class;
-        let is_pc = partitioned == DuringPartition::Consistent;
-        // PA/EC promises linearizability only as long as nothing fails.
-        let promises_linearizability =
-            otherwise == Otherwise::Consistent && (is_pc || !self.has_faults);
-        let name = class::name(class);
-        let (durability, linearizability) =
-            (self.report.durability(), self.report.linearizability());
-        let (violated, explanation) = if is_pc
-            && !self.discards
-            && durability.status == VerdictStatus::Violated
-        {
-            let explanation = tr!(
-                "The store behaved as {name} in its separate tests, but the run on screen has \
-                 lost an acknowledged write."
-            );
-            (durability, explanation)
-        } else if promises_linearizability && linearizability.status == VerdictStatus::Violated {
-            let explanation = tr!(
-                "The store behaved as {name} in its separate tests, but the run on screen is not \
-                 linearizable."
-            );
-            (linearizability, explanation)
-        } else {
-            return None;
-        };
-        let label = tr!("not {name} in this run");
-        Some(
-            Verdict::new("class", label, VerdictStatus::Violated, explanation)
-                .since(violated.since),
-        )
-    }
+/// Returns the verdict against `class`, if the run on screen has an anomaly that the class rules out.
+fn refutation(class: PacelcClass, at: ClusterAt<'_, Pacelc>) -> Option<Verdict> {
+    let ClusterAt { params, report, .. } = at;
+    let has_faults = report.was_partitioned()
+        || report.has_crash_or_pause()
+        || params.values.network.loss > Ratio::ZERO;
+    let (partitioned, otherwise) = class;
+    let is_pc = partitioned == DuringPartition::Consistent;
+    // PA/EC promises linearizability only as long as nothing fails.
+    let promises_linearizability = otherwise == Otherwise::Consistent && (is_pc || !has_faults);
+    let name = class::name(class);
+    let (durability, linearizability) = (report.durability(), report.linearizability());
+    let (violated, explanation) = if is_pc
+        && !discards_writes(params)
+        && durability.status == VerdictStatus::Violated
+    {
+        let explanation =
+            tr!("The store behaved as {name} in its separate tests, but the run on screen has \
+                 lost an acknowledged write.");
+        (durability, explanation)
+    } else if promises_linearizability && linearizability.status == VerdictStatus::Violated {
+        let explanation =
+            tr!("The store behaved as {name} in its separate tests, but the run on screen is not \
+                 linearizable.");
+        (linearizability, explanation)
+    } else {
+        return None;
+    };
+    let label = tr!("not {name} in this run");
+    Some(Verdict::new("class", label, VerdictStatus::Violated, explanation).since(violated.since))
 }
 
 /// Derives EC or EL from the histories before the partition.

@@ -30,9 +30,9 @@ pub enum Quantity {
 impl Quantity {
     fn measurement(self, tally: Tally) -> Measurement {
         match self {
-            Self::Failed => tally.failed_share(),
+            Self::Failed => tally.share(tally.failed, tally.requests, tally.failure_rate),
             Self::Latency(_) => tally.typical_read(),
-            Self::Stale => tally.stale_share(),
+            Self::Stale => tally.share(tally.stale, tally.reads, tally.stale_rate),
         }
     }
 

@@ -227,26 +227,15 @@ impl Settings {
 
     /// Returns the settings with the prices of `other`.
     pub fn with_prices_of(&self, other: &Self) -> Self {
-        let Self {
-            revenue,
-            revenue_loss,
-            refusal_price,
-            stale_read_price,
-            lost_write_price,
-            load,
-            partitions_per_year,
-            partition_duration,
-            ..
-        } = *other;
         Self {
-            revenue,
-            revenue_loss,
-            refusal_price,
-            stale_read_price,
-            lost_write_price,
-            load,
-            partitions_per_year,
-            partition_duration,
+            revenue: other.revenue,
+            revenue_loss: other.revenue_loss,
+            refusal_price: other.refusal_price,
+            stale_read_price: other.stale_read_price,
+            lost_write_price: other.lost_write_price,
+            load: other.load,
+            partitions_per_year: other.partitions_per_year,
+            partition_duration: other.partition_duration,
             ..self.clone()
         }
     }

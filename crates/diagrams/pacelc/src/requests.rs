@@ -238,22 +238,13 @@ impl Tally {
         self.requests > 0 && self.failed == self.requests
     }
 
-    /// Returns the share of requests that failed.
-    pub fn failed_share(self) -> Measurement {
-        self.share(self.failed, self.requests, self.failure_rate)
-    }
-
-    /// Returns the share of reads that were stale.
-    pub fn stale_share(self) -> Measurement {
-        self.share(self.stale, self.reads, self.stale_rate)
-    }
-
     /// Returns true if a share of `whole` requests is a weighted percentage, and not a count.
     pub fn is_weighted(self, whole: usize) -> bool {
         whole >= SAMPLE_MIN && !self.is_scripted
     }
 
-    fn share(self, part: usize, whole: usize, rate: f64) -> Measurement {
+    /// Returns `part` of `whole` requests as a count, or else as their weighted `rate`.
+    pub fn share(self, part: usize, whole: usize, rate: f64) -> Measurement {
         match self.is_weighted(whole) {
             // No weight can change a share of zero.
             true if part == 0 => Measurement::share(0.0),

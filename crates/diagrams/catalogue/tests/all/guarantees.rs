@@ -47,6 +47,11 @@ fn vectors() -> impl Strategy<Value = Vector> {
         .prop_map(|values| Vector(values.into()))
 }
 
+/// Returns true if `a` promises no more than `b` on every axis.
+fn at_most(a: Vector, b: Vector) -> bool {
+    Axis::ALL.iter().all(|&axis| axis.at_most(a[axis], b[axis]))
+}
+
 proptest! {
     #[test]
     fn vectors_are_a_lattice(a in vectors(), b in vectors(), c in vectors()) {
@@ -58,9 +63,9 @@ proptest! {
         prop_assert_eq!((a.meet(a.join(b)), a.join(a.meet(b)), a.meet(Vector::TOP)), (a, a, a));
         // Random vectors are rarely comparable, so meets are tried too.
         for low in [a, c, c.meet(a), c.meet(a).meet(b)] {
-            prop_assert_eq!(low.at_most(a), low.meet(a) == low);
-            prop_assert_eq!(low.at_most(a) && a.at_most(low), low == a);
-            prop_assert_eq!(low.at_most(a) && low.at_most(b), low.at_most(a.meet(b)));
+            prop_assert_eq!(at_most(low, a), low.meet(a) == low);
+            prop_assert_eq!(at_most(low, a) && at_most(a, low), low == a);
+            prop_assert_eq!(at_most(low, a) && at_most(low, b), at_most(low, a.meet(b)));
         }
     }
 }
@@ -199,7 +204,7 @@ fn ten_thousand_random_chains_keep_their_composed_vector() {
         let faults = pick(rng, &faults);
         let query = format!("chain={chain}&keys=2&lat=4ms&rate=30&len=1s&seed={seed}{faults}");
         let composition = composed(&query);
-        assert!(composition.vector.at_most(composition.upper_bound), "{query}");
+        assert!(at_most(composition.vector, composition.upper_bound), "{query}");
         let verdicts = run(&query).report().verdicts;
         assert_eq!(
             (verdicts[1].id, verdicts[1].status),

@@ -111,21 +111,22 @@ impl ClusterMonitor {
         now: Time,
     ) -> ClusterReport<'a> {
         let store = &run.setup().machine.server;
+        let design = store.design();
         ClusterReport {
             names: names(run),
             numbers_clients: true,
             homes: &run.setup().colocated_with,
             invariants: store.invariants(),
-            has_leaders: store.has_leaders(),
+            has_leaders: design.has_leaders,
             // The servers' states, and so their roles, are known only at the playhead.
             leaders: if now == run.playhead().now() {
                 super::snapshot::leaders(run)
             } else {
                 NodeSet::default()
             },
-            discards_concurrent_writes: store.discards_concurrent_writes(),
-            has_forger: store.has_forger(),
-            has_key_owners: store.has_key_owners(),
+            discards_concurrent_writes: design.discards_concurrent_writes,
+            has_forger: design.has_forger,
+            has_key_owners: design.has_key_owners,
             timeout: run.setup().machine.workload.timeout,
             election_timeout: store
                 .election_timer()

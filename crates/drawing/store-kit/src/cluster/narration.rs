@@ -45,8 +45,9 @@ impl<'a> Narrator<'a> {
     /// Creates the narrator of a run, given the report on its computed part.
     pub fn new<S: ObservableStore>(run: &'a Run<S>, report: &'a ClusterReport<'a>) -> Self {
         let is_scripted = run.setup().machine.workload.pace == Pace::Manual;
-        let owners = run.setup().machine.server.exclusive_owners();
-        let replicas = report.servers() - run.setup().machine.server.controller().iter().len();
+        let design = run.setup().machine.server.design();
+        let owners = design.exclusive_owners;
+        let replicas = report.servers() - design.controller.iter().len();
         Self { report, inputs: run.inputs(), is_scripted, owners, replicas }
     }
 

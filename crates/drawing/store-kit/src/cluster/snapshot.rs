@@ -48,7 +48,7 @@ impl Snapshot {
         let world = run.playhead();
         self.at = world.now();
         self.servers = usize::from(run.setup().machine.workload.servers);
-        self.has_logs = run.setup().machine.server.has_logs();
+        self.has_logs = run.setup().machine.server.design().has_logs;
         self.nodes.clear();
         self.nodes.extend(NodeSet::first(world.size()).iter().map(|id| process_view(run, id)));
         self.blocked_links.clone_from(world.blocked_links());

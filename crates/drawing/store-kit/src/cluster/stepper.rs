@@ -20,7 +20,7 @@ pub fn start<S: ObservableStore>(
     // The list of ordered writes is not known yet. Counting the writes gives the same values.
     setup.machine.workload.increasing_values |= config.orders_values();
     let (names, server) = (config::names(run), &config.server);
-    let elects_by_itself = server.has_leaders() && !setup.has_manual_elections;
+    let elects_by_itself = server.design().has_leaders && !setup.has_manual_elections;
     stepper::start(setup, StoreAdapter(stored_values), |cluster, world| {
         let (servers, clients) = ((0..names.servers).map(NodeId), names.servers..names.nodes);
         let mut states = servers.clone().filter_map(|node| store::server(world, node));

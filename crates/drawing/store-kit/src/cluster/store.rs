@@ -1,6 +1,6 @@
 //! The interface through which diagrams observe a replicated store.
 //!
-//! Each store or wrapper has one folder. Its `mod.rs` implements [`ObservableStore`], its `trace.rs`
+//! Each store has one folder. Its `mod.rs` implements [`ObservableStore`], its `trace.rs`
 //! implements `Traced`, and its `sketch.rs`, if it has a sketch, implements `Payloads` and
 //! `SketchedStore`.
 
@@ -76,34 +76,13 @@ pub trait ObservableStore: Payloads + Traced + 'static {
     /// of it.
     fn holds_write(ghost: &Self::Ghost, data: ServerData<'_, Self>, write: Write) -> bool;
 
-    /// Returns true if the servers elect leaders.
-    fn has_leaders(&self) -> bool {
-        false
-    }
     /// Returns the current leader, if there is one.
-    fn leader(&self, servers: &Servers<'_, Self>) -> Option<NodeId> {
-        let _ = servers;
+    fn leader(&self, _servers: &Servers<'_, Self>) -> Option<NodeId> {
         None
     }
-    /// Returns true if the store discards one of two concurrent writes by design.
-    fn discards_concurrent_writes(&self) -> bool {
-        false
-    }
-    /// Returns true if each key belongs to only some of the servers, so that only those converge.
-    fn has_key_owners(&self) -> bool {
-        false
-    }
-    /// Returns the servers that store the first key, if there are others that never do.
-    fn exclusive_owners(&self) -> Option<NodeSet> {
-        None
-    }
-    /// Returns the server that only coordinates the others, and so is not a replica.
-    fn controller(&self) -> Option<NodeId> {
-        None
-    }
-    /// Returns true if a Byzantine server answers reads with forged values.
-    fn has_forger(&self) -> bool {
-        false
+    /// Returns the properties that follow from the store's settings.
+    fn design(&self) -> Design {
+        Design::default()
     }
     /// Returns the timer that expires when a server hears from no leader, and its longest timeout.
     fn election_timer(&self) -> Option<(Self::Timer, Time)> {
@@ -112,33 +91,24 @@ pub trait ObservableStore: Payloads + Traced + 'static {
 
     /// Returns the displayed state of a server.
     fn server_view(state: &Self::State) -> ServerView;
-    /// Returns true if the replicas keep logs.
-    fn has_logs(&self) -> bool {
-        false
-    }
     /// Returns the end of a server's log, if the server keeps a log.
-    fn log_view(&self, state: &Self::State) -> Option<LogView> {
-        let _ = state;
+    fn log_view(&self, _state: &Self::State) -> Option<LogView> {
         None
     }
     /// Returns the end of the log on the disk of a server that is down, if it has a log.
-    fn stored_log(disk: &Self::Disk) -> Option<LogView> {
-        let _ = disk;
+    fn stored_log(_disk: &Self::Disk) -> Option<LogView> {
         None
     }
     /// Returns the concurrent values of the first register, if a server can hold several.
-    fn sibling_values(state: &Self::State) -> Vec<Value> {
-        let _ = state;
+    fn sibling_values(_state: &Self::State) -> Vec<Value> {
         Vec::new()
     }
     /// Describes the rest of a server's state in sentences. The text may be empty.
-    fn describe_state(state: &Self::State) -> String {
-        let _ = state;
+    fn describe_state(_state: &Self::State) -> String {
         String::new()
     }
     /// Converts a server's note to a lease or vote event, if it is one.
-    fn evidence(node: NodeId, note: &Self::Note) -> Option<Event> {
-        let _ = (node, note);
+    fn evidence(_node: NodeId, _note: &Self::Note) -> Option<Event> {
         None
     }
     /// Converts a server's note to an event for the record, or returns `None` to ignore it.
@@ -163,8 +133,7 @@ pub trait ObservableStore: Payloads + Traced + 'static {
     /// `append x = 3` or `Vote for me (term 4)`.
     fn message_label(message: &Self::Peer) -> String;
     /// Returns the client operation that a message serves, if it serves exactly one.
-    fn operation(message: &Self::Peer) -> Option<OpId> {
-        let _ = message;
+    fn operation(_message: &Self::Peer) -> Option<OpId> {
         None
     }
     /// Returns the client operation whose request or answer a message passes on to one server. The
@@ -174,6 +143,25 @@ pub trait ObservableStore: Payloads + Traced + 'static {
         Self::operation(message)
             .filter(|_| matches!(Self::message_kind(message), Read | Write | Response))
     }
+}
+
+/// The properties of a store that are the same throughout a run.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Design {
+    /// True if the servers elect leaders.
+    pub has_leaders: bool,
+    /// True if the replicas keep logs.
+    pub has_logs: bool,
+    /// True if the store discards one of two concurrent writes by design.
+    pub discards_concurrent_writes: bool,
+    /// True if each key belongs to only some of the servers, so that only those converge.
+    pub has_key_owners: bool,
+    /// The servers that store the first key, if there are others that never do.
+    pub exclusive_owners: Option<NodeSet>,
+    /// The server that only coordinates the others, and so is not a replica.
+    pub controller: Option<NodeId>,
+    /// True if a Byzantine server answers reads with forged values.
+    pub has_forger: bool,
 }
 
 /// A function that returns the current state of a server, or `None` if the server is down.

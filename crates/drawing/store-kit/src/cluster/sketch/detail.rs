@@ -35,7 +35,7 @@ pub struct ProductSketch {
 /// The choices of one sketch.
 #[derive(Clone, Copy)]
 pub struct Detail {
-    level: Level,
+    pub level: Level,
     /// The product's word for its leader, if the store models a product.
     product: Option<LeaderTitle>,
     /// True if a value is pale until it is committed or confirmed.
@@ -68,10 +68,6 @@ impl Detail {
         }
     }
 
-    pub fn is_brief(self) -> bool {
-        self.level.is_brief()
-    }
-
     pub fn is_concise(self) -> bool {
         self.is_product() || self.level.is_brief()
     }
@@ -92,10 +88,6 @@ impl Detail {
     /// Returns true if the sketch has the steps in which a leader brings a follower's log up to date.
     pub fn shows_log_repair(self) -> bool {
         self.lists_logs() || !self.is_concise()
-    }
-
-    pub fn has_all_messages(self) -> bool {
-        self.level.has_all_messages()
     }
 
     /// Returns the product's word for its first leader, or for a successor.
@@ -139,7 +131,7 @@ impl Detail {
     pub fn payload(self, mut payload: Payload) -> Payload {
         let is_grant = matches!(payload.kind, Kind::Control(_)) && !payload.is_essential;
         let is_refusal = matches!(payload.kind, Kind::Rejection(_));
-        if self.has_all_messages() {
+        if self.level.has_all_messages() {
             // Only its term or its token tells a retry from the first attempt.
             return payload;
         }

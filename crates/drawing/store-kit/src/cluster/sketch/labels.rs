@@ -110,7 +110,7 @@ impl<S: SketchedStore> Labels<Cluster<S>> for StoreLabels<'_, S> {
     }
 
     fn is_brief(&self) -> bool {
-        self.wording.detail.is_brief()
+        self.wording.detail.level.is_brief()
     }
 
     fn reads_clock(&self) -> bool {

@@ -138,7 +138,7 @@ pub enum LocalChange {
 /// All that determines the look of one server.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Node {
-    state: NodeState,
+    pub state: NodeState,
     /// The values that clients have asked the server to write, and that it has not confirmed.
     pub unconfirmed: Vec<Value>,
     /// The last value that a client has asked the server to write.
@@ -149,7 +149,8 @@ pub struct Node {
     latest_key: Key,
     /// The reason for the last change of value, unless a message has brought it.
     pub local_change: Option<LocalChange>,
-    is_down: bool,
+    /// True if the server has crashed.
+    pub is_down: bool,
     /// True if the server has been without the leader's role since the clients started.
     pub has_followed: bool,
 }
@@ -241,24 +242,9 @@ impl Node {
         true
     }
 
-    /// Returns the server's role.
-    pub fn role(&self) -> Option<(&'static str, Color)> {
-        self.state.role
-    }
-
-    /// Returns true if the server replicates a log.
-    pub fn has_log(&self) -> bool {
-        self.state.log.is_some()
-    }
-
     /// Returns the server's log, unless the server has crashed.
     pub fn running_log(&self) -> Option<&LogView> {
         self.state.log.as_ref().filter(|_| !self.is_down)
-    }
-
-    /// Returns true if the server has crashed.
-    pub fn is_down(&self) -> bool {
-        self.is_down
     }
 
     /// Returns the timestamp of the server's value.

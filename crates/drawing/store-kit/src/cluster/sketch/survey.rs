@@ -239,8 +239,8 @@ impl<S: SketchedStore> Surveyor<'_, '_, S> {
     /// and entries that do not continue the receiver's log, unless the sketch lists the logs.
     fn omit_futile(&mut self, from: NodeId, to: NodeId, payload: &mut Payload) {
         let Survey { traffic, processes, .. } = &mut self.survey;
-        let is_down = processes.get(to.index()).is_some_and(|it| it.node.is_down());
-        payload.is_essential &= !(is_down && processes[from.index()].node.has_log());
+        let is_down = processes.get(to.index()).is_some_and(|it| it.node.is_down);
+        payload.is_essential &= !(is_down && processes[from.index()].node.state.log.is_some());
         if let Some(cause) = self.input.map(|it| &mut traffic.messages[it])
             && payload.kind == LOG_DIFFERS
             && !self.detail.lists_logs()
@@ -259,7 +259,7 @@ impl<S: SketchedStore> Surveyor<'_, '_, S> {
         let Some(ballot) = ballot.filter(|it| it.kind == Kind::Ballot) else { return };
         let is_counted = past.node.show_tally(ballot.tag);
         if let Some(count) =
-            past.before_tally.take_if(|_| is_counted || past.node.role() == Some(LEADER))
+            past.before_tally.take_if(|_| is_counted || past.node.state.role == Some(LEADER))
         {
             past.looks.truncate(count);
             past.drawn = None;

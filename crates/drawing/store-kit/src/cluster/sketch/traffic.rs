@@ -92,12 +92,8 @@ impl Traffic {
     pub fn deliver(&mut self, index: usize) {
         let message = &mut self.messages[index];
         message.is_handled = true;
-        if let Kind::Write(value)
-        | Kind::Copy(value)
-        | Kind::WriteBack(value)
-        | Kind::Handoff(value)
-        | Kind::Repair(value) = message.payload.kind
-        {
+        let is_answer = matches!(message.payload.kind, Kind::Found(_) | Kind::Response(_));
+        if let Some(value) = message.payload.kind.value().filter(|_| !is_answer) {
             message.has_effect |=
                 value != NEVER_WRITTEN && self.received.insert((message.to, value));
         }
@@ -150,7 +146,7 @@ impl Traffic {
     /// Returns the visible messages, in the order of their ids.
     pub fn visible(&self, detail: Detail) -> Vec<(MsgId, Payload)> {
         let mut is_shown = self.explanatory(detail);
-        if detail.has_all_messages() {
+        if detail.level.has_all_messages() {
             self.add_all_but_heartbeats(&mut is_shown);
         }
         let shown = self.messages.iter().zip(is_shown).filter(|(_, is_shown)| *is_shown);

@@ -9,8 +9,8 @@ mod sketch;
 mod trace;
 
 use super::{
-    InvariantViolation, MessageKind, NEVER_WRITTEN, Notice, ObservableStore, Role, SHOWN_KEY,
-    ServerData, ServerView, Servers, StoreEvent, Write,
+    Design, InvariantViolation, MessageKind, NEVER_WRITTEN, Notice, ObservableStore, Role,
+    SHOWN_KEY, ServerData, ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::text;
 use figure::CueKind;
@@ -194,8 +194,16 @@ impl ObservableStore for Dynamo {
         }
     }
 
-    fn discards_concurrent_writes(&self) -> bool {
-        self.conflict == ConflictResolution::LastWriterWins
+    fn design(&self) -> Design {
+        let has_key_owners = self.owners(0).count() < self.servers.into();
+        // With a sloppy quorum, any server may store a write as a fallback replica.
+        let is_exclusive = has_key_owners && !self.sloppy;
+        Design {
+            discards_concurrent_writes: self.conflict == ConflictResolution::LastWriterWins,
+            has_key_owners,
+            exclusive_owners: is_exclusive.then(|| self.owners(SHOWN_KEY).collect()),
+            ..Design::default()
+        }
     }
 
     /// Only updates the lineage, because no invariant is checked for Dynamo.
@@ -209,7 +217,7 @@ impl ObservableStore for Dynamo {
         let may_downgrade =
             self.completion == Completion::Downgrading && !state.suspected().is_empty();
         let needed = |is_write| self.servers_needed(is_write, state.suspected().len());
-        ghost.creates_ordered = self.discards_concurrent_writes()
+        ghost.creates_ordered = self.conflict == ConflictResolution::LastWriterWins
             && (self.timestamps == Timestamps::WallClock || self.has_heartbeats())
             && !self.sloppy
             && needed(false) + needed(true) > self.n
@@ -444,15 +452,6 @@ impl ObservableStore for Dynamo {
     fn fact(note: &Note) -> Option<figure::Fact> {
         let Note::Suspected { server } = note else { return None };
         Some(diagram_kit::facts::suspicion(true, server))
-    }
-
-    fn has_key_owners(&self) -> bool {
-        self.owners(0).count() < self.servers.into()
-    }
-
-    /// With a sloppy quorum, any server may store a write as a fallback replica.
-    fn exclusive_owners(&self) -> Option<NodeSet> {
-        (self.has_key_owners() && !self.sloppy).then(|| self.owners(SHOWN_KEY).collect())
     }
 
     fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Goal {

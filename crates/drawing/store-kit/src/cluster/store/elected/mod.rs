@@ -4,7 +4,7 @@ mod sketch;
 mod trace;
 
 use super::{
-    InvariantInfo, InvariantViolation, LogView, MessageKind, Notice, ObservableStore, Role,
+    Design, InvariantInfo, InvariantViolation, LogView, MessageKind, Notice, ObservableStore, Role,
     SHOWN_KEY, ServerData, ServerView, Servers, StoreEvent, Write,
 };
 use consistency::analysis::evidence::Event;
@@ -14,13 +14,6 @@ use machine::NodeId;
 use protocols::store::client::OpId;
 use protocols::store::elected::{Elected, PeerMessage, State};
 use protocols::store::raft::{GroupStatus, Index, Message, Note, Raft};
-
-/// Narrows a [`Servers`] function to the Raft state of each server.
-macro_rules! raft {
-    ($servers:expr) => {
-        &|node| $servers(node).map(State::raft)
-    };
-}
 
 /// Puts a message into words, with the function that does so for Raft's messages.
 fn wording(message: &PeerMessage, of_raft: fn(&Message) -> String) -> String {
@@ -60,16 +53,17 @@ impl ObservableStore for Elected {
         servers: &Servers<'_, Self>,
         node: NodeId,
     ) -> Vec<InvariantViolation> {
-        self.raft.check_invariants(ghost, raft!(servers), node)
+        self.raft.check_invariants(ghost, &|id| servers(id).map(State::raft), node)
     }
 
     fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Index {
-        self.raft.convergence_goal(raft!(servers))
+        self.raft.convergence_goal(&|id| servers(id).map(State::raft))
     }
 
     fn has_converged(&self, goal: &Index, servers: &Servers<'_, Self>) -> bool {
         let is_member = |node| servers(NodeId(node)).is_none_or(|it| outsider(it).is_none());
-        (0..self.raft.servers).all(is_member) && self.raft.has_converged(goal, raft!(servers))
+        (0..self.raft.servers).all(is_member)
+            && self.raft.has_converged(goal, &|id| servers(id).map(State::raft))
     }
 
     /// A write that a standalone server has confirmed is in no log, so the group does not hold it.
@@ -80,17 +74,13 @@ impl ObservableStore for Elected {
         }
     }
 
-    fn has_leaders(&self) -> bool {
-        true
+    fn design(&self) -> Design {
+        self.raft.design()
     }
 
     /// The winner of an election counts only once it accepts writes.
     fn leader(&self, servers: &Servers<'_, Self>) -> Option<NodeId> {
         self.raft.leader(&|node| servers(node).filter(|state| state.is_open()).map(State::raft))
-    }
-
-    fn has_logs(&self) -> bool {
-        true
     }
 
     fn stored_log(disk: &Self::Disk) -> Option<LogView> {

@@ -6,10 +6,10 @@
 //! arms, which match a mix of variants, only return a neutral result.
 
 mod sketch;
-mod trace;
 
 pub use super::{
-    InvariantInfo, LogView, MessageKind, ObservableStore, ServerData, ServerView, Servers, Write,
+    Design, InvariantInfo, LogView, MessageKind, ObservableStore, ServerData, ServerView, Servers,
+    Write,
 };
 pub use crate::cluster::record::{InvariantViolation, StoreEvent};
 pub use crate::cluster::sketch::nodes::NodeState;
@@ -46,7 +46,27 @@ macro_rules! forward_observable_store {
             #[derive(Clone)]
             pub enum Goal { $($variant(<$store as ObservableStore>::Goal)),+ }
 
-            $crate::forward_traced!($name { $($variant($store),)+ });
+            /// Evaluates a call on the content of a variant. `S` is the store of that variant.
+            macro_rules! select {
+                ($wrapper:ident($value:ident) => $call:expr) => {
+                    match $value {
+                        $($wrapper::$variant($value) => {
+                            type S = $store;
+                            $call
+                        })+
+                    }
+                };
+            }
+
+            impl Traced for $name {
+                fn trace_message(message: &StoreMsg) -> String {
+                    select!(StoreMsg(message) => <S as Traced>::trace_message(message))
+                }
+
+                fn trace_note(node: NodeId, note: &StoreNote) -> Option<String> {
+                    select!(StoreNote(note) => <S as Traced>::trace_note(node, note))
+                }
+            }
 
             impl Payloads for $name {
                 fn payload(&self, from: NodeId, to: NodeId, message: &StoreMsg) -> Payload {
@@ -123,9 +143,9 @@ macro_rules! forward_observable_store {
                     }
                 }
 
-                fn has_leaders(&self) -> bool {
+                fn design(&self) -> Design {
                     match self {
-                        $(Self::$variant(store) => ObservableStore::has_leaders(store),)+
+                        $(Self::$variant(store) => ObservableStore::design(store),)+
                     }
                 }
 
@@ -138,38 +158,6 @@ macro_rules! forward_observable_store {
                     }
                 }
 
-                fn discards_concurrent_writes(&self) -> bool {
-                    match self {
-                        $(Self::$variant(store) => {
-                            ObservableStore::discards_concurrent_writes(store)
-                        })+
-                    }
-                }
-
-                fn exclusive_owners(&self) -> Option<machine::NodeSet> {
-                    match self {
-                        $(Self::$variant(store) => ObservableStore::exclusive_owners(store),)+
-                    }
-                }
-
-                fn controller(&self) -> Option<machine::NodeId> {
-                    match self {
-                        $(Self::$variant(store) => ObservableStore::controller(store),)+
-                    }
-                }
-
-                fn has_key_owners(&self) -> bool {
-                    match self {
-                        $(Self::$variant(store) => ObservableStore::has_key_owners(store),)+
-                    }
-                }
-
-                fn has_forger(&self) -> bool {
-                    match self {
-                        $(Self::$variant(store) => ObservableStore::has_forger(store),)+
-                    }
-                }
-
                 #[allow(unreachable_code, reason = "a store without timers has the timer `!`")]
                 fn election_timer(&self) -> Option<(StoreTimer, Time)> {
                     match self {
@@ -177,12 +165,6 @@ macro_rules! forward_observable_store {
                             let (timer, longest) = ObservableStore::election_timer(store)?;
                             Some((StoreTimer::$variant(timer), longest))
                         })+
-                    }
-                }
-
-                fn has_logs(&self) -> bool {
-                    match self {
-                        $(Self::$variant(store) => ObservableStore::has_logs(store),)+
                     }
                 }
 
@@ -205,107 +187,55 @@ macro_rules! forward_observable_store {
                 }
 
                 fn sibling_values(state: &StoreState) -> Vec<Value> {
-                    match state {
-                        $(StoreState::$variant(state) => {
-                            <$store as ObservableStore>::sibling_values(state)
-                        })+
-                    }
+                    select!(StoreState(state) => <S as ObservableStore>::sibling_values(state))
                 }
 
                 fn describe_state(state: &StoreState) -> String {
-                    match state {
-                        $(StoreState::$variant(state) => {
-                            <$store as ObservableStore>::describe_state(state)
-                        })+
-                    }
+                    select!(StoreState(state) => <S as ObservableStore>::describe_state(state))
                 }
 
                 fn server_view(state: &StoreState) -> ServerView {
-                    match state {
-                        $(StoreState::$variant(state) => {
-                            <$store as ObservableStore>::server_view(state)
-                        })+
-                    }
+                    select!(StoreState(state) => <S as ObservableStore>::server_view(state))
                 }
 
                 fn evidence(node: NodeId, note: &StoreNote) -> Option<Event> {
-                    match note {
-                        $(StoreNote::$variant(note) => {
-                            <$store as ObservableStore>::evidence(node, note)
-                        })+
-                    }
+                    select!(StoreNote(note) => <S as ObservableStore>::evidence(node, note))
                 }
 
                 fn siblings(note: &StoreNote) -> Option<(OpId, [Value; 4])> {
-                    match note {
-                        $(StoreNote::$variant(note) => {
-                            <$store as ObservableStore>::siblings(note)
-                        })+
-                    }
+                    select!(StoreNote(note) => <S as ObservableStore>::siblings(note))
                 }
 
                 fn event_kind(note: &StoreNote) -> Option<StoreEvent> {
-                    match note {
-                        $(StoreNote::$variant(note) => {
-                            <$store as ObservableStore>::event_kind(note)
-                        })+
-                    }
+                    select!(StoreNote(note) => <S as ObservableStore>::event_kind(note))
                 }
 
                 fn fact(note: &StoreNote) -> Option<Fact> {
-                    match note {
-                        $(StoreNote::$variant(note) => {
-                            <$store as ObservableStore>::fact(note)
-                        })+
-                    }
+                    select!(StoreNote(note) => <S as ObservableStore>::fact(note))
                 }
 
                 fn appends_write(message: &StoreMsg) -> bool {
-                    match message {
-                        $(StoreMsg::$variant(message) => {
-                            <$store as ObservableStore>::appends_write(message)
-                        })+
-                    }
+                    select!(StoreMsg(message) => <S as ObservableStore>::appends_write(message))
                 }
 
                 fn message_kind(message: &StoreMsg) -> MessageKind {
-                    match message {
-                        $(StoreMsg::$variant(message) => {
-                            <$store as ObservableStore>::message_kind(message)
-                        })+
-                    }
+                    select!(StoreMsg(message) => <S as ObservableStore>::message_kind(message))
                 }
 
                 fn operation(message: &StoreMsg) -> Option<OpId> {
-                    match message {
-                        $(StoreMsg::$variant(message) => {
-                            <$store as ObservableStore>::operation(message)
-                        })+
-                    }
+                    select!(StoreMsg(message) => <S as ObservableStore>::operation(message))
                 }
 
                 fn relayed_operation(message: &StoreMsg) -> Option<OpId> {
-                    match message {
-                        $(StoreMsg::$variant(message) => {
-                            <$store as ObservableStore>::relayed_operation(message)
-                        })+
-                    }
+                    select!(StoreMsg(message) => <S as ObservableStore>::relayed_operation(message))
                 }
 
                 fn message_label(message: &StoreMsg) -> String {
-                    match message {
-                        $(StoreMsg::$variant(message) => {
-                            <$store as ObservableStore>::message_label(message)
-                        })+
-                    }
+                    select!(StoreMsg(message) => <S as ObservableStore>::message_label(message))
                 }
 
                 fn describe_message(message: &StoreMsg) -> String {
-                    match message {
-                        $(StoreMsg::$variant(message) => {
-                            <$store as ObservableStore>::describe_message(message)
-                        })+
-                    }
+                    select!(StoreMsg(message) => <S as ObservableStore>::describe_message(message))
                 }
             }
         };

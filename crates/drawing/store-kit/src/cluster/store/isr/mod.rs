@@ -7,8 +7,8 @@ mod sketch;
 mod trace;
 
 use super::{
-    EntryContent, InvariantViolation, LogEntry, LogView, MessageKind, Notice, ObservableStore,
-    Role, SHOWN_KEY, ServerData, ServerView, Servers, StoreEvent, Write,
+    Design, EntryContent, InvariantViolation, LogEntry, LogView, MessageKind, Notice,
+    ObservableStore, Role, SHOWN_KEY, ServerData, ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::text;
 use figure::CueKind;
@@ -125,8 +125,8 @@ impl ObservableStore for IsrLog {
         running.max_by_key(|state| state.disk.metadata.version)?.disk.metadata.leader
     }
 
-    fn controller(&self) -> Option<NodeId> {
-        Some(self.controller)
+    fn design(&self) -> Design {
+        Design { has_logs: true, controller: Some(self.controller), ..Design::default() }
     }
 
     fn server_view(state: &State) -> ServerView {
@@ -151,10 +151,6 @@ impl ObservableStore for IsrLog {
             ),
             ..ServerView::holding(disk.log.value(SHOWN_KEY, disk.high_watermark))
         }
-    }
-
-    fn has_logs(&self) -> bool {
-        true
     }
 
     fn log_view(&self, state: &State) -> Option<LogView> {

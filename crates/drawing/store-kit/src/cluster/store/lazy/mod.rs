@@ -4,7 +4,7 @@ mod sketch;
 mod trace;
 
 use super::{
-    InvariantInfo, InvariantViolation, MessageKind, ObservableStore, SHOWN_KEY, ServerData,
+    Design, InvariantInfo, InvariantViolation, MessageKind, ObservableStore, SHOWN_KEY, ServerData,
     ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::text;
@@ -137,8 +137,8 @@ impl ObservableStore for LazyReplication {
         lineage.descends(state.value(key), value)
     }
 
-    fn discards_concurrent_writes(&self) -> bool {
-        self.level.is_some()
+    fn design(&self) -> Design {
+        Design { discards_concurrent_writes: self.level.is_some(), ..Design::default() }
     }
 
     fn server_view(state: &State) -> ServerView {

@@ -4,7 +4,7 @@ mod sketch;
 mod trace;
 
 use super::{
-    InvariantInfo, InvariantViolation, LogView, MessageKind, ObservableStore, ServerData,
+    Design, InvariantInfo, InvariantViolation, LogView, MessageKind, ObservableStore, ServerData,
     ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::text;
@@ -15,13 +15,6 @@ use protocols::store::client::{Op, OpId};
 use protocols::store::levels::{Levels, PeerMessage, State};
 use protocols::store::raft::LeaseNote;
 use protocols::store::raft::{self, Note, Raft};
-
-/// Narrows a [`Servers`] function to the Raft state of each server.
-macro_rules! raft {
-    ($servers:expr) => {
-        &|node| $servers(node).map(State::raft)
-    };
-}
 
 impl ObservableStore for Levels {
     type Ghost = <Raft as ObservableStore>::Ghost;
@@ -41,15 +34,15 @@ impl ObservableStore for Levels {
         servers: &Servers<'_, Self>,
         node: NodeId,
     ) -> Vec<InvariantViolation> {
-        self.raft.check_invariants(ghost, raft!(servers), node)
+        self.raft.check_invariants(ghost, &|id| servers(id).map(State::raft), node)
     }
 
     fn convergence_goal(&self, servers: &Servers<'_, Self>) -> raft::Index {
-        self.raft.convergence_goal(raft!(servers))
+        self.raft.convergence_goal(&|id| servers(id).map(State::raft))
     }
 
     fn has_converged(&self, goal: &raft::Index, servers: &Servers<'_, Self>) -> bool {
-        self.raft.has_converged(goal, raft!(servers))
+        self.raft.has_converged(goal, &|id| servers(id).map(State::raft))
     }
 
     fn holds_write(ghost: &Self::Ghost, data: ServerData<'_, Self>, write: Write) -> bool {
@@ -61,16 +54,12 @@ impl ObservableStore for Levels {
         }
     }
 
-    fn has_leaders(&self) -> bool {
-        true
+    fn design(&self) -> Design {
+        self.raft.design()
     }
 
     fn leader(&self, servers: &Servers<'_, Self>) -> Option<NodeId> {
-        self.raft.leader(raft!(servers))
-    }
-
-    fn has_logs(&self) -> bool {
-        true
+        self.raft.leader(&|id| servers(id).map(State::raft))
     }
 
     fn stored_log(disk: &Self::Disk) -> Option<LogView> {

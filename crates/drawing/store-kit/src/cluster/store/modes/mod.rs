@@ -7,7 +7,7 @@ mod sketch;
 mod trace;
 
 use super::{
-    InvariantInfo, InvariantViolation, LogView, MessageKind, ObservableStore, ServerData,
+    Design, InvariantInfo, InvariantViolation, LogView, MessageKind, ObservableStore, ServerData,
     ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::text;
@@ -15,7 +15,7 @@ use consistency::analysis::evidence::Event;
 use diagram_kit::parts::text::series;
 use figure::sentences;
 use i18n::tr;
-use machine::{NodeId, NodeSet, Time};
+use machine::{NodeId, Time};
 use protocols::store::client::{OpId, Value};
 use protocols::store::modes::{self, CatchUp, Mode, Modes};
 
@@ -55,32 +55,16 @@ impl<S: ObservableStore + CatchUp> ObservableStore for Modes<S> {
         }
     }
 
-    fn has_key_owners(&self) -> bool {
-        self.store.has_key_owners()
-    }
-
-    fn exclusive_owners(&self) -> Option<NodeSet> {
-        self.store.exclusive_owners()
-    }
-
-    fn has_leaders(&self) -> bool {
-        self.store.has_leaders()
+    fn design(&self) -> Design {
+        self.store.design()
     }
 
     fn leader(&self, servers: &Servers<'_, Self>) -> Option<NodeId> {
         self.store.leader(&|node| servers(node).map(modes::State::store))
     }
 
-    fn discards_concurrent_writes(&self) -> bool {
-        self.store.discards_concurrent_writes()
-    }
-
     fn election_timer(&self) -> Option<(Self::Timer, Time)> {
         self.store.election_timer().map(|(timer, longest)| (modes::Timer::Store(timer), longest))
-    }
-
-    fn has_logs(&self) -> bool {
-        self.store.has_logs()
     }
 
     fn stored_log(disk: &Self::Disk) -> Option<LogView> {

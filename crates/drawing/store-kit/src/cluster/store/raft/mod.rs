@@ -6,8 +6,8 @@ mod sketch;
 mod trace;
 
 use super::{
-    EntryContent, InvariantInfo, InvariantViolation, LogEntry, LogView, MessageKind, Notice,
-    ObservableStore, Role, SHOWN_KEY, ServerData, ServerView, Servers, StoreEvent, Write,
+    Design, EntryContent, InvariantInfo, InvariantViolation, LogEntry, LogView, MessageKind,
+    Notice, ObservableStore, Role, SHOWN_KEY, ServerData, ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::raft_admin::change_label;
 use crate::cluster::text::{self, register};
@@ -212,8 +212,8 @@ impl ObservableStore for Raft {
         disk.contains_command(id) || ghost.discards_sessions && disk.log().base() > 0
     }
 
-    fn has_leaders(&self) -> bool {
-        true
+    fn design(&self) -> Design {
+        Design { has_leaders: true, has_logs: true, ..Design::default() }
     }
 
     fn leader(&self, servers: &Servers<'_, Self>) -> Option<NodeId> {
@@ -252,10 +252,6 @@ impl ObservableStore for Raft {
 
     fn election_timer(&self) -> Option<(raft::Timer, Time)> {
         Some((raft::Timer::Election, *self.election.end()))
-    }
-
-    fn has_logs(&self) -> bool {
-        true
     }
 
     fn log_view(&self, state: &State) -> Option<LogView> {

@@ -4,8 +4,8 @@ mod sketch;
 mod trace;
 
 use super::{
-    InvariantInfo, InvariantViolation, MessageKind, Notice, ObservableStore, SHOWN_KEY, ServerData,
-    ServerView, Servers, StoreEvent, Write,
+    Design, InvariantInfo, InvariantViolation, MessageKind, Notice, ObservableStore, SHOWN_KEY,
+    ServerData, ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::text;
 use figure::CueKind;
@@ -69,8 +69,8 @@ impl ObservableStore for Abd {
         &INVARIANTS
     }
 
-    fn has_forger(&self) -> bool {
-        Abd::has_forger(self)
+    fn design(&self) -> Design {
+        Design { has_forger: self.has_forger(), ..Design::default() }
     }
 
     fn ghost(&self) -> Vec<(Key, VersionedValue)> {

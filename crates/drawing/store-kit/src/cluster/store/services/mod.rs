@@ -11,8 +11,8 @@
 mod trace;
 
 use super::{
-    InvariantInfo, InvariantViolation, LogView, MessageKind, Notice, ObservableStore, ServerData,
-    ServerView, Servers, StoreEvent, Write,
+    Design, InvariantInfo, InvariantViolation, LogView, MessageKind, Notice, ObservableStore,
+    ServerData, ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::sketch::payload::Payloads;
 use crate::cluster::text;
@@ -143,16 +143,12 @@ impl ObservableStore for Services {
         })
     }
 
-    fn has_leaders(&self) -> bool {
-        true
+    fn design(&self) -> Design {
+        self.stores[0].design()
     }
 
     fn leader(&self, servers: &Servers<'_, Self>) -> Option<NodeId> {
         self.stores[0].leader(store!(servers, 0))
-    }
-
-    fn has_logs(&self) -> bool {
-        true
     }
 
     fn stored_log(disk: &Self::Disk) -> Option<LogView> {

@@ -5,7 +5,7 @@ mod trace;
 
 use super::isr::{entries_label, log_view};
 use super::{
-    InvariantInfo, InvariantViolation, LogView, MessageKind, Notice, ObservableStore, Role,
+    Design, InvariantInfo, InvariantViolation, LogView, MessageKind, Notice, ObservableStore, Role,
     SHOWN_KEY, ServerData, ServerView, Servers, StoreEvent, Write,
 };
 use crate::cluster::text;
@@ -83,8 +83,8 @@ impl ObservableStore for Supervised {
         }
     }
 
-    fn has_logs(&self) -> bool {
-        true
+    fn design(&self) -> Design {
+        Design { has_logs: true, ..Design::default() }
     }
 
     fn log_view(&self, state: &State) -> Option<LogView> {
