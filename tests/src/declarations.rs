@@ -103,7 +103,6 @@ fn page_types() -> String {
         declared::<figure::SufficientFault>(),
         declared::<figure::Explanation>(),
         declared::<figure::Cure>(),
-        declared::<figure::Adjustment>(),
         declared::<figure::Director>(),
         declared::<figure::PaneChoice>(),
         declared::<figure::PaneTab>(),

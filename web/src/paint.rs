@@ -402,12 +402,8 @@ impl<'a> Painter<'a> {
 }
 
 /// Stores `value`, and returns true if it differs from the cached value.
-fn update_cache<T: PartialEq>(cached: &mut Option<T>, value: T) -> bool {
-    let is_new = cached.as_ref() != Some(&value);
-    if is_new {
-        *cached = Some(value);
-    }
-    is_new
+fn update_cache<T: Copy + PartialEq>(cached: &mut Option<T>, value: T) -> bool {
+    cached.replace(value) != Some(value)
 }
 
 /// Formats a font for CSS, such as `600 12px system-ui,...`.

@@ -20,7 +20,7 @@ mod sketch;
 use crate::js::{to_js, to_js_or_undefined};
 use figure::curves::SampledRun;
 use figure::wire;
-use figure::{Action, Entry, Figure, Frame, LEGEND_SAMPLE_SIZE, Narration, Report};
+use figure::{Action, Entry, Figure, Frame, Narration, Report};
 use i18n::tr;
 use machine::Time;
 use params::{Link, Warning};
@@ -152,12 +152,6 @@ impl Player {
     #[wasm_bindgen(unchecked_return_type = "wire.Issue | undefined")]
     pub fn set(&mut self, id: &str, text: &str) -> JsValue {
         to_js_or_undefined(self.figure.set_param(id, text).err().as_ref())
-    }
-
-    /// Sets a parameter as a reader's control does. See [`Figure::adjust`].
-    #[wasm_bindgen(unchecked_return_type = "wire.Adjustment")]
-    pub fn adjust(&mut self, id: &str, text: &str) -> JsValue {
-        to_js(&self.figure.adjust(id, text))
     }
 
     /// Adds the status of the link's scenario to the report. See [`Figure::check_scenario`].
@@ -314,8 +308,7 @@ impl Player {
 
     /// Sets the size in CSS pixels, the device pixel ratio and the index of the view.
     pub fn frame(&mut self, width: f32, height: f32, ratio: f64, view: usize) {
-        let Frame { zoom, .. } = self.frame;
-        self.frame = Frame { width, height, view, zoom };
+        self.frame = Frame { width, height, view, ..self.frame };
         self.device_pixel_ratio = ratio;
         self.on_canvas = None;
     }
@@ -434,13 +427,9 @@ impl Player {
 
     /// Draws a sample of the legend symbol at `index`.
     pub fn sample(&self, context: &CanvasRenderingContext2d, index: usize, ratio: f64, dark: bool) {
-        let mut scene = Scene::default();
-        let (width, height) = LEGEND_SAMPLE_SIZE;
-        scene.clear(width, height);
         if let Some(symbol) = self.figure.entry().legend.get(index) {
-            (symbol.draw)(&mut scene);
+            crate::paint(context, &symbol.sample(), theme(dark), ratio);
         }
-        crate::paint(context, &scene, theme(dark), ratio);
     }
 
     /// Returns the hit region at a point of the last drawn picture. Touch has a larger tolerance.

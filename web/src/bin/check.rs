@@ -14,7 +14,6 @@ use std::ops::ControlFlow;
 use svg::Coloring;
 use wasm_bindgen::prelude::*;
 
-#[expect(dead_code, reason = "the library uses the rest of this file")]
 #[path = "../js.rs"]
 mod js;
 
@@ -125,7 +124,7 @@ impl HistoryCheck {
     #[wasm_bindgen(unchecked_return_type = "wire.KnownVerdict | undefined")]
     pub fn verdict(&self) -> JsValue {
         let verdict = self.history.as_ref().and_then(ImportedHistory::known_verdict);
-        verdict.map_or(JsValue::UNDEFINED, |verdict| js::to_js(&verdict))
+        js::to_js_or_undefined(verdict.as_ref())
     }
 
     /// Ends the search and returns its result.

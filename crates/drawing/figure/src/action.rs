@@ -49,16 +49,11 @@ impl Action {
 }
 
 /// The effects of a reader's change of a setting.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Adjustment {
     /// The problem with the value, if there is one.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "types", ts(optional))]
     pub warning: Option<Warning>,
     /// The new time of the playhead, if the change has moved it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "types", ts(optional, type = "number"))]
     pub moment: Option<Time>,
 }
 

@@ -56,27 +56,21 @@ pub trait Diagram: Sized + 'static {
     fn fingerprint(params: &Self::Params, run: &Self::Run) -> Fingerprint;
 
     /// Adjusts parameters that constrain each other, and returns a warning for each adjustment.
-    fn normalize(params: &mut Self::Params) -> Vec<Warning> {
-        let _ = params;
+    fn normalize(_params: &mut Self::Params) -> Vec<Warning> {
         Vec::new()
     }
 
     /// Updates the parameters that follow from a reader's change from `before` to `after`, such as
     /// the switches that a preset implies. [`Diagram::normalize`] runs afterwards.
-    fn propagate_change(before: &Self::Params, after: &mut Self::Params) {
-        let _ = (before, after);
-    }
+    fn propagate_change(_before: &Self::Params, _after: &mut Self::Params) {}
 
     /// Completes a change that a reader made with a control, after [`Diagram::normalize`]. It does not
     /// apply to a permalink, whose settings must keep selecting the same run.
-    fn follow_control(before: &Self::Params, after: &mut Self::Params) {
-        let _ = (before, after);
-    }
+    fn follow_control(_before: &Self::Params, _after: &mut Self::Params) {}
 
     /// Returns the steps of a script that was opened with the settings `opened`, after a control has
     /// changed them. The steps `ev` have the syntax of a link.
-    fn follow_script(opened: &Self::Params, present: &Self::Params, ev: &str) -> String {
-        let _ = (opened, present);
+    fn follow_script(_opened: &Self::Params, _present: &Self::Params, ev: &str) -> String {
         ev.to_owned()
     }
 
@@ -84,70 +78,64 @@ pub trait Diagram: Sized + 'static {
     ///
     /// # Errors
     /// Returns the reason why the intervention is not allowed.
-    fn check_intervention(params: &Self::Params, input: &InputOf<Self::Run>) -> Result<(), String> {
-        let _ = (params, input);
+    fn check_intervention(
+        _params: &Self::Params,
+        _input: &InputOf<Self::Run>,
+    ) -> Result<(), String> {
         Ok(())
     }
 
     /// Returns true if the run's configuration depends on its interventions, so that the run must
     /// be built again when they change.
-    fn depends_on_inputs(params: &Self::Params) -> bool {
-        let _ = params;
+    fn depends_on_inputs(_params: &Self::Params) -> bool {
         false
     }
 
     /// Returns how much of the run survives a change of parameters from `before` to `after`.
-    fn preserved_on_change(before: &Self::Params, after: &Self::Params) -> Preserved {
-        let _ = (before, after);
+    fn preserved_on_change(_before: &Self::Params, _after: &Self::Params) -> Preserved {
         Preserved::Inputs
     }
 
     /// Returns true if all requests are interventions, so that they form a script.
-    fn is_scripted(params: &Self::Params) -> bool {
-        let _ = params;
+    fn is_scripted(_params: &Self::Params) -> bool {
         false
     }
 
     /// Returns the events up to `at.now` for which the steps of a script wait. They must come from
     /// the run alone, because the run need not be checked.
-    fn milestones(at: RunAt<'_, Self>) -> Vec<Milestone> {
-        let _ = at;
+    fn milestones(_at: RunAt<'_, Self>) -> Vec<Milestone> {
         Vec::new()
     }
 
     /// Resets the diagram's state after the run has been rebuilt.
-    fn on_new_run(&mut self, params: &Self::Params) {
-        let _ = params;
-    }
+    fn on_new_run(&mut self, _params: &Self::Params) {}
 
     /// Takes over what `other` has derived from a checked run that has just become this diagram's
     /// run, so that it is not computed again. [`Diagram::on_new_run`] has been called.
-    fn take_results(&mut self, other: &mut Self) {
-        let _ = other;
-    }
+    fn take_results(&mut self, _other: &mut Self) {}
 
     /// Updates the diagram's state after the playhead has moved or the run before it has changed.
-    fn sync_to_playhead(&mut self, params: &Self::Params, run: &mut Self::Run) {
-        let _ = (params, run);
-    }
+    fn sync_to_playhead(&mut self, _params: &Self::Params, _run: &mut Self::Run) {}
 
     /// Checks about one slice of the newly computed events. Returns true while work remains.
     /// `complete` is true if the run will produce no more events.
-    fn check_run(&mut self, at: RunAt<'_, Self>, complete: bool) -> bool {
-        let _ = (at, complete);
+    fn check_run(&mut self, _at: RunAt<'_, Self>, _complete: bool) -> bool {
         false
     }
 
     /// Advances the auxiliary runs, whose measurements appear next to the main run, by about
     /// `events` events. Returns true while work remains.
-    fn work_auxiliary(&mut self, params: &Self::Params, run: &mut Self::Run, events: u32) -> bool {
-        let _ = (params, run, events);
+    fn work_auxiliary(
+        &mut self,
+        _params: &Self::Params,
+        _run: &mut Self::Run,
+        _events: u32,
+    ) -> bool {
         false
     }
 
     /// Returns the auxiliary work as items that workers can compute, if it can be divided.
-    fn work_items(&mut self, params: &Self::Params) -> Option<&mut dyn WorkItems> {
-        let _ = params;
+    fn work_items(&mut self, _params: &Self::Params) -> Option<&mut dyn WorkItems> {
         None
     }
 
@@ -155,8 +143,7 @@ pub trait Diagram: Sized + 'static {
     ///
     /// # Errors
     /// Returns a message if the code is invalid.
-    fn change_view(&mut self, run: &mut Self::Run, code: &str) -> Result<(), String> {
-        let _ = run;
+    fn change_view(&mut self, _run: &mut Self::Run, code: &str) -> Result<(), String> {
         Err(tr!("There is no {code}."))
     }
 

@@ -19,6 +19,15 @@ impl LegendSymbol {
     pub fn label(&self) -> &'static str {
         i18n::translate(self.name)
     }
+
+    /// Returns a scene with a sample of the symbol.
+    #[must_use]
+    pub fn sample(&self) -> Scene {
+        let mut sample = Scene::default();
+        sample.clear(LEGEND_SAMPLE_SIZE.0, LEGEND_SAMPLE_SIZE.1);
+        (self.draw)(&mut sample);
+        sample
+    }
 }
 
 /// Concatenates two legends. `N` must be the sum of their lengths.

@@ -52,7 +52,6 @@ use self::start::Start;
 use self::timing::Timing;
 use crate::Fingerprint;
 use crate::action::{Action, ActionId, Adjustment, InterventionRecord, MenuItem};
-use crate::curves::Curves;
 use crate::diagram::{Diagram, TimeJump};
 use crate::entry::Entry;
 use crate::link_inputs::{describe_time, unmarked, warning};
@@ -76,6 +75,27 @@ struct StepStart {
     after: Time,
     /// The routine lines of that instant that precede the step, and so do not belong to it.
     earlier_lines: Vec<LogLine>,
+}
+
+/// The facts about a run that any change of the run discards.
+#[derive(Default)]
+struct RunStatus {
+    /// The time in the link, until the run changes. It causes a warning if it is after the end.
+    link_time: Option<Time>,
+    /// True once the warnings about times after the end of the run have been added.
+    is_end_checked: bool,
+    /// True once the run is fully computed and its warnings have been added.
+    is_complete: bool,
+    /// True once the run's script has been compared with its intended outcome, if that is needed.
+    is_judged: bool,
+    /// True once the run and its auxiliary runs are computed and checked.
+    is_checked: bool,
+    /// The fingerprint in the link, until the reader changes the run.
+    link_fingerprint: Option<ShortHash>,
+    /// The last time for which the random faults were tested, with the harmless ones.
+    fault_note: RefCell<Option<(Time, Option<harmless_faults::FaultEffect>)>>,
+    /// The contents of the sketch, from their first use until a run changes or is checked.
+    sheet: OnceCell<Result<Sheet, String>>,
 }
 
 /// A running instance of a diagram: its parameters, its run and a playhead on that run.
@@ -104,18 +124,7 @@ pub struct Figure {
     highlights: Vec<Target>,
     /// The time that the playhead moves to as soon as the run is computed that far.
     pending_seek: Option<Time>,
-    /// The time in the link, until the run changes. It causes a warning if it is after the end.
-    link_time: Option<Time>,
-    /// True once the warnings about times after the end of the run have been added.
-    is_end_checked: bool,
-    /// True once the run is fully computed and its warnings have been added.
-    is_complete: bool,
-    /// True once the run's script has been compared with its intended outcome, if that is needed.
-    is_judged: bool,
-    /// True once the run and its auxiliary runs are computed and checked.
-    is_checked: bool,
-    /// The fingerprint in the link, until the reader changes the run.
-    link_fingerprint: Option<ShortHash>,
+    status: RunStatus,
     /// The author's names, which replace the ids in every text for the reader.
     names: Names,
     pane_state: PaneState,
@@ -136,14 +145,12 @@ pub struct Figure {
     /// True if no change of settings may stretch the script, because the author's point is a race.
     keeps_times: bool,
     /// The comparison of the shown script with its intended outcome, once there is one. A run with
-    /// random faults has one in every kind of timing.
+    /// random faults has one whatever its timing is.
     plan: Option<Plan>,
     /// True if the reader has chosen the run in the view "Many runs".
     is_sampled: bool,
     sliders: Sliders,
     comparison: Comparison,
-    /// The last time for which the random faults were tested, with the harmless ones.
-    fault_note: RefCell<Option<(Time, Option<harmless_faults::FaultEffect>)>>,
     /// True once the reader has changed a setting, so that the report explains its effects.
     is_adjusted: bool,
     /// True if the reader's last change continued a gesture, such as a slider's drag.
@@ -152,8 +159,6 @@ pub struct Figure {
     shows_curve: bool,
     /// True if the last picture was the sketch or the sequence.
     shows_sketch: bool,
-    /// The contents of the sketch, from their first use until a run changes or is checked.
-    sheet: OnceCell<Result<Sheet, String>>,
     /// The narration that gives the pictures their emphasis, from its first use until a run changes.
     beats: OnceCell<crate::Narration>,
     /// The outcomes before the reader's last change of settings, with which a replay compares the run.
@@ -192,12 +197,7 @@ impl Figure {
             last_step: None,
             highlights: Vec::new(),
             pending_seek: None,
-            link_time: None,
-            is_end_checked: false,
-            is_complete: false,
-            is_judged: false,
-            is_checked: false,
-            link_fingerprint: None,
+            status: RunStatus::default(),
             names: Names::default(),
             pane_state: PaneState::new(Vec::new()),
             noted_run: None,
@@ -211,13 +211,11 @@ impl Figure {
             is_sampled: false,
             sliders: Sliders::default(),
             comparison: Comparison::default(),
-            fault_note: RefCell::new(None),
             is_adjusted: false,
             is_dragged: false,
             shows_curve: false,
             shows_sketch: false,
             shows_durations: false,
-            sheet: OnceCell::new(),
             beats: OnceCell::new(),
             earlier_outcomes: None,
         }
@@ -243,8 +241,8 @@ impl Figure {
         self.add_warnings(warnings);
         self.link_warning_count = self.warnings.len();
         self.since = link.since.filter(|_| !is_late).map(Time::us);
-        self.link_time = link.moment.map(Time::us);
-        self.link_fingerprint = link.fingerprint;
+        self.status.link_time = link.moment.map(Time::us);
+        self.status.link_fingerprint = link.fingerprint;
         self.chosen_metric.clone_from(&link.metric);
         self.detail = link.detail;
         self.hides_idle_clients = link.scenario.is_some()
@@ -252,7 +250,7 @@ impl Figure {
             || link.detail.is_some_and(Detail::is_brief);
         self.set_notes(notes);
         self.sliders.enlarged.clone_from(&link.curve);
-        self.request_seek(self.link_time.or(self.since).unwrap_or(Time::ZERO));
+        self.request_seek(self.status.link_time.or(self.since).unwrap_or(Time::ZERO));
     }
 
     /// Adds warnings, except those about keys that the link has inherited from its example.
@@ -265,8 +263,10 @@ impl Figure {
     /// Warns about interventions and a link time after the end of the run, and clamps the pending
     /// seek to that end. It acts once per run, as soon as the end is known.
     fn check_against_end(&mut self) {
-        let Some(end) = self.instance.known_end().filter(|_| !self.is_end_checked) else { return };
-        self.is_end_checked = true;
+        let Some(end) = self.instance.known_end().filter(|_| !self.status.is_end_checked) else {
+            return;
+        };
+        self.status.is_end_checked = true;
         let clock = self.clock();
         let needs_late_warning =
             |input: &InterventionRecord| !self.instance.warns_of_late_inputs() && input.at > end;
@@ -277,7 +277,9 @@ impl Figure {
             let message = tr!("{code} is after the end of the run at {end}.");
             self.add_warnings([Warning::remark("ev", message)]);
         }
-        if let Some(at) = self.pending_seek.filter(|at| self.link_time.is_some() && *at > end) {
+        if let Some(at) =
+            self.pending_seek.filter(|at| self.status.link_time.is_some() && *at > end)
+        {
             let (at, end) = (describe_time(clock, at), describe_time(clock, end));
             let message = tr!("{at} is after the end of the run: {end} is shown.");
             self.add_warnings([Warning::adjustment("t", message)]);
@@ -293,15 +295,8 @@ impl Figure {
     /// Discards the warnings, the progress flags and the link's fingerprint after the run changes.
     fn reset_run_status(&mut self) {
         self.warnings.truncate(self.link_warning_count);
-        self.link_time = None;
         self.comparison = Comparison::default();
-        self.fault_note.take();
-        self.sheet.take();
-        self.is_end_checked = false;
-        self.is_complete = false;
-        self.is_judged = false;
-        self.is_checked = false;
-        self.link_fingerprint = None;
+        self.status = RunStatus::default();
     }
 
     fn intervene(&mut self, code: &str) -> Result<(), String> {
@@ -309,9 +304,7 @@ impl Figure {
         self.instance.intervene(code)?;
         // An intervention may move the playhead. Its immediate effects must still be logged.
         self.logged_until = self.logged_until.min(now);
-        self.rebuild_for_inputs();
-        self.forget_scenario();
-        self.reset_run_status();
+        self.follow_changed_inputs();
         self.instance.on_intervention();
         self.instance.sync_to_playhead();
         self.finish_pending_seek();
@@ -360,28 +353,6 @@ impl Figure {
         self.adjust_settings(&[(id.to_owned(), text.to_owned())], adjust::ChangeSource::Control)
     }
 
-    /// Returns the curve of the selected slider for the present settings. Returns `None` if the diagram
-    /// has no measure, or if the settings do not fit in a link.
-    pub fn curves(&mut self) -> Option<&mut Curves> {
-        self.current_curves()
-    }
-
-    /// Chooses the sliders that can have the curve, in place of the visible ones.
-    pub fn choose_curves(&mut self, ids: Vec<String>) {
-        self.sliders.choose(ids);
-    }
-
-    /// Selects the slider whose curve the small chart and the view "Many runs" show.
-    pub fn enlarge_curve(&mut self, id: &str) {
-        self.sliders.select(id);
-    }
-
-    /// Returns the id of the slider whose curve the view "Many runs" shows.
-    pub fn enlarged_curve(&mut self) -> Option<&'static str> {
-        self.current_curves()?;
-        self.sliders.enlarged_curve().map(|(_, curve)| curve.spec.id)
-    }
-
     /// Returns the warning that the computed run differs from its link's fingerprint, if any.
     pub fn replay_warning(&self) -> Option<&Warning> {
         self.warnings().iter().find(|warning| warning.kind == WarningKind::Mismatch)
@@ -405,19 +376,19 @@ impl Figure {
     pub fn work(&mut self, events: u32) -> bool {
         let running = self.instance.work(events);
         self.finish_pending_seek();
-        if !running && !self.is_complete {
-            self.is_complete = true;
+        if !running && !self.status.is_complete {
+            self.status.is_complete = true;
             self.add_warnings(self.instance.warnings());
             self.warnings.extend(self.overflow_warnings());
             self.warnings.extend(self.note_warnings());
             let compare = |link_fingerprint| self.instance.fingerprint().compare(link_fingerprint);
-            self.warnings.extend(self.link_fingerprint.and_then(compare));
+            self.warnings.extend(self.status.link_fingerprint.and_then(compare));
         }
         let checking = self.instance.check_run(!running)
-            || self.timing.pair_mut().is_some_and(|pair| pair.figure.work(events));
-        if !running && !checking && !self.is_judged {
-            self.is_judged = true;
-            self.sheet.take();
+            || self.timing.pair.as_mut().is_some_and(|pair| pair.figure.work(events));
+        if !running && !checking && !self.status.is_judged {
+            self.status.is_judged = true;
+            self.status.sheet.take();
             self.beats.take();
             self.judge_linked_script();
         }
@@ -430,10 +401,11 @@ impl Figure {
     /// Call this after [`Figure::work`] has finished. Sweeps skip it.
     pub fn work_auxiliary(&mut self, events: u32) -> bool {
         let more = self.instance.work_auxiliary(events);
-        let was_checked = std::mem::replace(&mut self.is_checked, self.is_complete && !more);
-        if self.is_checked && !was_checked {
+        let was_checked =
+            std::mem::replace(&mut self.status.is_checked, self.status.is_complete && !more);
+        if self.status.is_checked && !was_checked {
             self.beats.take();
-            self.fault_note.take();
+            self.status.fault_note.take();
             self.check_chosen_metric();
         }
         more
@@ -492,7 +464,7 @@ impl Figure {
 
     /// Returns the fingerprint of the whole run, once [`Figure::work`] has computed all of it.
     pub fn fingerprint(&self) -> Option<Fingerprint> {
-        self.is_complete.then(|| self.instance.fingerprint())
+        self.status.is_complete.then(|| self.instance.fingerprint())
     }
 
     /// Returns the number of events computed so far.
@@ -547,9 +519,7 @@ impl Figure {
         let now = self.requested_time();
         self.remove_from_partner(index);
         self.instance.remove_input(index);
-        self.rebuild_for_inputs();
-        self.forget_scenario();
-        self.reset_run_status();
+        self.follow_changed_inputs();
         self.instance.sync_to_playhead();
         self.request_seek(now);
     }

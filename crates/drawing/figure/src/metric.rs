@@ -60,7 +60,7 @@ impl Display for Amount {
 }
 
 /// A measured quantity of a run.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Metric {
     /// Stable id.
     pub id: &'static str,
@@ -86,18 +86,7 @@ impl Metric {
     /// Creates a metric without a unit, displayed without decimals.
     #[must_use]
     pub fn new(id: &'static str, label: &'static str, value: Option<f64>) -> Self {
-        let (amount, note) = (value.and_then(Amount::new), String::new());
-        Self {
-            id,
-            label,
-            amount,
-            rounded: None,
-            unit: "",
-            singular_unit: None,
-            note,
-            decimals: 0,
-            is_auxiliary: false,
-        }
+        Self { id, label, amount: value.and_then(Amount::new), ..Self::default() }
     }
 
     /// Creates a metric for a count.

@@ -67,8 +67,7 @@ pub trait Account {
     }
     /// Returns the sentences for the view with this index, if it shows another run than the main
     /// picture does.
-    fn narrate_view(&self, view: usize) -> Option<Vec<Cue>> {
-        let _ = view;
+    fn narrate_view(&self, _view: usize) -> Option<Vec<Cue>> {
         None
     }
     /// Returns the answers to the clients of the other runs that the main picture draws, in the order
@@ -85,21 +84,18 @@ pub trait Account {
     fn log_lines(&self, between: (Time, Time)) -> Vec<LogLine>;
     /// Returns the log lines for routine events, such as message arrivals. They are requested only
     /// for the short interval of a single step.
-    fn detail_log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
-        let _ = between;
+    fn detail_log_lines(&self, _between: (Time, Time)) -> Vec<LogLine> {
         Vec::new()
     }
     /// Records the run for the view `sketch`, if it is a run of a protocol.
-    fn sketch(&self, detail: Detail) -> Option<Sketch> {
-        let _ = detail;
+    fn sketch(&self, _detail: Detail) -> Option<Sketch> {
         None
     }
     /// Records all that the node with the id `node` can know about the run.
     ///
     /// # Errors
     /// Fails if the run has no such node or no such record.
-    fn knowledge(&self, node: &str) -> Result<Knowledge, Incomparable> {
-        let _ = node;
+    fn knowledge(&self, _node: &str) -> Result<Knowledge, Incomparable> {
         Err(Incomparable::NoRecord)
     }
     /// Calls `each` for every event of the trace, in order. No live figure needs this method or the
@@ -122,27 +118,23 @@ pub trait Account {
 /// The objects in the picture at the playhead. A *target* identifies one of them.
 pub trait Objects {
     /// Returns a full description of a target, if it has one.
-    fn describe(&self, target: &Target) -> Option<String> {
-        let _ = target;
+    fn describe(&self, _target: &Target) -> Option<String> {
         None
     }
     /// Returns the targets to highlight together with `target`, such as an operation's messages or
     /// a message's operation.
-    fn related_targets(&self, target: &Target) -> Vec<Target> {
-        let _ = target;
+    fn related_targets(&self, _target: &Target) -> Vec<Target> {
         Vec::new()
     }
     /// Returns the times that the reader can jump to from a target, such as a message's send time
     /// and arrival time.
-    fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
-        let _ = target;
+    fn time_jumps(&self, _target: &Target) -> Vec<TimeJump> {
         Vec::new()
     }
     /// Returns the actions available on a target. The empty target means the whole figure.
     fn menu(&self, target: &Target) -> Vec<MenuItem>;
     /// Returns the action for a pointer trail over the most recently drawn scene, if any.
-    fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
-        let _ = trail;
+    fn gesture_action(&self, _trail: &[Point]) -> Option<Action> {
         None
     }
 }

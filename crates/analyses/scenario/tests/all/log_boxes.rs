@@ -101,10 +101,12 @@ fn both_views_draw_legible_boxes_that_linked_words_find() {
 #[test]
 fn a_sketch_grows_for_the_boxes_only_on_request() {
     let [brief, mut full, with_logs] = ["brief", "full", "logs"].map(|it| figure(WRITE, it));
-    assert!((full.sketch_height(700.0) - brief.sketch_height(700.0)).abs() < 0.1);
-    assert!(with_logs.sketch_height(700.0) > full.sketch_height(700.0));
-    full.seek(sketch(&full).end);
     let view = full.entry().sketch_view().expect("a sketch");
+    let heights = [&brief, &full, &with_logs].map(|it| it.needed_height(view, 700.0));
+    let [brief_height, full_height, height_with_logs] = heights.map(|it| it.expect("a height"));
+    assert!((full_height - brief_height).abs() < 0.1);
+    assert!(height_with_logs > full_height);
+    full.seek(sketch(&full).end);
     let texts = crate::labels::labels(&crate::labels::picture(&mut full, view, 700.0));
     assert_eq!(texts.iter().filter(|it| it.0.contains("log t1")).count(), 3);
 }

@@ -219,7 +219,7 @@ impl Survey<'_> {
         for value in values_of(spec) {
             let mut variant = figure.entry().open(&figure.link(false));
             let adjustment = variant.adjust(spec.id, &spec.text(value));
-            self.log.see_json(floor, &json!(adjustment));
+            self.log.see_json(floor, &json!(adjustment.warning));
             while variant.work(image::SLICE) {}
             self.see_run(&mut variant, views, floor);
         }

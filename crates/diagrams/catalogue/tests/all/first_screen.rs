@@ -38,7 +38,10 @@ pub fn networks(
     view: usize,
     (width, height): (f32, f32),
 ) -> Vec<DrawnNetwork> {
-    figure.drawn_networks(Frame { width, height, view, zoom: 1.0 })
+    let networks = std::cell::RefCell::default();
+    let play = scene::Playback { networks: Some(&networks), ..scene::Playback::PAUSED };
+    figure.draw_with(Frame { width, height, view, zoom: 1.0 }, play, &mut Scene::default());
+    networks.into_inner()
 }
 
 /// Returns the networks in all tabs of the main picture.

@@ -32,7 +32,8 @@ fn small_sketches() -> Vec<Figure> {
 }
 
 fn picture(figure: &mut Figure, width: f32) -> Scene {
-    let (view, height) = (figure.entry().sketch_view().unwrap(), figure.sketch_height(width));
+    let view = figure.entry().sketch_view().unwrap();
+    let height = figure.needed_height(view, width).unwrap();
     draw(figure, view, (width, height))
 }
 

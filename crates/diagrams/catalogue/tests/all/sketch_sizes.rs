@@ -203,7 +203,9 @@ fn the_element_knows_the_sizes_of_sketches() {
     let mut cases = String::from("link\t350\t700\n");
     for link in links {
         let figure = run(&link);
-        let [narrow, wide] = [350.0, 700.0].map(|width| figure.sketch_height(width));
+        let view = figure.entry().sketch_view().expect("a sketch");
+        let [narrow, wide] =
+            [350.0, 700.0].map(|width| figure.needed_height(view, width).expect("a height"));
         _ = writeln!(cases, "{link}\t{narrow}\t{wide}");
     }
     assert_current("web/js/element/sketch-sizes.js", &script);

@@ -77,13 +77,6 @@ fn append_legend(scene: &mut Scene, drawn: &[(&str, Scene)]) {
     scene.height = y + BELOW_LEGEND;
 }
 
-fn sample(symbol: &LegendSymbol) -> Scene {
-    let mut sample = Scene::default();
-    sample.clear(LEGEND_SAMPLE_SIZE.0, LEGEND_SAMPLE_SIZE.1);
-    (symbol.draw)(&mut sample);
-    sample
-}
-
 /// Returns a symbol's sample, if the scene has an object with this symbol, and has the shapes and
 /// colours of the sample. Another view may draw the same object differently from the sample.
 fn drawn_sample(symbol: &LegendSymbol, scene: &Scene) -> Option<Scene> {
@@ -91,7 +84,7 @@ fn drawn_sample(symbol: &LegendSymbol, scene: &Scene) -> Option<Scene> {
         return sketch_sample(symbol, scene);
     }
     let is_present = |part| scene.items.iter().filter_map(appearance).any(|it| it == part);
-    let sample = scene.hits.iter().any(|hit| hit.symbol == symbol.id).then(|| sample(symbol))?;
+    let sample = scene.hits.iter().any(|hit| hit.symbol == symbol.id).then(|| symbol.sample())?;
     sample.items.iter().filter_map(appearance).all(is_present).then_some(sample)
 }
 
@@ -105,7 +98,7 @@ fn sketch_sample(symbol: &LegendSymbol, scene: &Scene) -> Option<Scene> {
     };
     let tints = [Color::Blue, Color::Green, Color::Orange, Color::Purple, Color::Cyan];
     tints.into_iter().find_map(|tint| {
-        let mut sample = sample(symbol);
+        let mut sample = symbol.sample();
         for style in sample.items.iter_mut().filter_map(style_of) {
             let tokens = style.fill.iter_mut().chain(&mut style.stroke);
             tokens.filter(|it| **it == Color::Blue).for_each(|it| *it = tint);

@@ -5,7 +5,6 @@ use super::experiment::resting_time;
 use super::pending_seek::EAGER_SLICES;
 use super::script::{Script, without_faults};
 use super::stretch::Stretched;
-use super::timing::Timing;
 use super::{Figure, SLICE};
 use crate::Adjustment;
 use crate::diagram::Preserved;
@@ -17,7 +16,6 @@ use std::rc::Rc;
 
 /// The scenario before the first of several consecutive moves of one control. Each move starts from
 /// it, so that the positions in between leave no trace in other settings.
-#[derive(Clone)]
 pub struct Origin {
     /// The ids of the parameters that the control sets.
     ids: Vec<String>,
@@ -53,32 +51,30 @@ impl Figure {
         if self.keeps_times || !self.timing.allows_stretching() {
             self.forget_script();
             let warning = self.change(pairs, None).err();
-            self.is_adjusted |= self.timing.pair().is_none();
-            let moment = self.timing.scenario().map(|_| self.requested_time());
+            self.is_adjusted |= self.timing.pair.is_none();
+            let moment = self.timing.scenario.as_ref().map(|_| self.requested_time());
             return Adjustment { warning, moment };
         }
         (self.is_adjusted, self.is_sampled) = (true, false);
         let before = self.requested_time();
         let ids: Vec<_> = pairs.iter().map(|(id, _)| id.clone()).collect();
         let comparison = self.comparison_before(&ids);
-        let origin =
-            self.timing.origin().filter(|it| it.ids == ids).cloned().unwrap_or_else(|| {
-                let (params, ev) = self.reader_scenario();
-                Origin { ids, params: params.clone(), ev }
-            });
+        let origin = self.timing.origin.take().filter(|it| it.ids == ids).unwrap_or_else(|| {
+            let (params, ev) = self.reader_scenario();
+            Origin { ids, params: params.clone(), ev }
+        });
         let (mut params, warning) =
             Self::params_after_further_change(&origin.params, self.reader_scenario().0, pairs);
         if source == ChangeSource::Control {
             params.follow_control(&*origin.params);
         }
         let count = self.instance.input_count();
-        self.timing = if let Some((script, playhead)) = self.adjust_script(&params, source) {
-            Timing::Script { script, playhead, origin }
-        } else {
+        self.timing.script = self.adjust_script(&params, source);
+        if self.timing.script.is_none() {
             self.forget_script();
             self.adjust_unscripted(params, &origin);
-            Timing::Plain { origin: Some(origin) }
-        };
+        }
+        self.timing.origin = Some(origin);
         self.show_comparison(comparison);
         let removal = removal_warning(count.saturating_sub(self.instance.input_count()));
         let after = self.requested_time();
@@ -92,9 +88,11 @@ impl Figure {
         params: &Params,
         source: ChangeSource,
     ) -> Option<(Box<Script>, Playhead)> {
-        let (mut script, playhead) = match std::mem::take(&mut self.timing) {
-            Timing::Script { script, playhead, .. } => (script, Some(playhead)),
-            _ => (Box::new(Script::of(&self.params, self.instance.ev(), self.entry.specs)?), None),
+        let (mut script, playhead) = match self.timing.script.take() {
+            Some((script, playhead)) => (script, Some(playhead)),
+            None => {
+                (Box::new(Script::of(&self.params, self.instance.ev(), self.entry.specs)?), None)
+            }
         };
         if !params.is_scripted() || params.preserved_since(&*script.params) == Preserved::Nothing {
             return None;
@@ -175,16 +173,14 @@ impl Figure {
 
     /// Makes the shown run the reader's own, so that its times are the original ones from now on.
     pub(super) fn forget_script(&mut self) {
-        if self.timing.allows_stretching() {
-            self.timing = Timing::default();
-        }
+        self.timing.stop_stretching();
         (self.plan, self.is_sampled) = (None, false);
         self.sliders.invalidate();
     }
 
     /// Like [`Figure::forget_script`], and also ends the run's scenario.
     pub(super) fn forget_scenario(&mut self) {
-        self.timing.take_scenario();
+        self.timing.scenario = None;
         self.forget_script();
     }
 }

@@ -9,7 +9,7 @@ use crate::curves::Measure;
 use crate::curves::sampling::{EVENTS_MAX, set_seed};
 use crate::diagram::{Diagram, Preserved, RunPlan};
 use crate::link_inputs::valid_inputs;
-use crate::run::{InputOf, Notation};
+use crate::run::Notation;
 use params::{Parameters, Warning};
 use std::any::Any;
 
@@ -43,9 +43,8 @@ pub trait AnyParams: Any {
     fn measure(&self) -> Option<Measure>;
     fn node_names(&self) -> Option<sim::NodeNames>;
     /// Returns the scenario that is sampled for these settings and interventions.
-    fn steady(&self, ev: &str) -> (Params, String);
-    /// Returns the sample's run with this seed, prepared to replace a run with the settings `shown`.
-    fn sampled(&self, ev: &str, seed: u32, shown: &dyn AnyParams) -> (Params, String);
+    /// With a seed and the settings of a shown run, it is the sample's run that replaces that run.
+    fn sampled(&self, ev: &str, choice: Option<(u32, &dyn AnyParams)>) -> (Params, String);
     /// Starts a run of at most `events` events, and adds a warning for each invalid intervention.
     fn start(&self, ev: &str, events: u64, warnings: &mut Vec<Warning>) -> Box<dyn Instance>;
     /// Computes and checks a whole run. Returns `None` if the run hits a limit.
@@ -71,21 +70,6 @@ impl<D: Diagram> TypedParams<D> {
     /// Returns the values in `params`, which must belong to the diagram `D`.
     pub fn of(params: &dyn AnyParams) -> &D::Params {
         &(params as &dyn Any).downcast_ref::<Self>().expect("a figure has one diagram").0
-    }
-
-    fn steady_scenario(&self, ev: &str) -> (D::Params, Vec<InputOf<D::Run>>) {
-        let mut inputs = valid_inputs::<D>(&self.0, ev, &mut Vec::new());
-        let mut params = self.0.clone();
-        if let Some(sampling) = D::SAMPLING {
-            (sampling.make_steady)(&mut params, &mut inputs);
-        }
-        D::normalize(&mut params);
-        (params, inputs)
-    }
-
-    fn scenario(params: D::Params, inputs: &[InputOf<D::Run>]) -> (Params, String) {
-        let ev = D::notation(&params).write_all(inputs);
-        (Box::new(Self(params)), ev)
     }
 }
 
@@ -187,18 +171,21 @@ impl<D: Diagram> AnyParams for TypedParams<D> {
         D::notation(&self.0).node_names()
     }
 
-    fn steady(&self, ev: &str) -> (Params, String) {
-        let (params, inputs) = self.steady_scenario(ev);
-        Self::scenario(params, &inputs)
-    }
-
-    fn sampled(&self, ev: &str, seed: u32, shown: &dyn AnyParams) -> (Params, String) {
-        let (mut params, mut inputs) = self.steady_scenario(ev);
-        set_seed(&mut params, seed.into());
+    fn sampled(&self, ev: &str, choice: Option<(u32, &dyn AnyParams)>) -> (Params, String) {
+        let mut inputs = valid_inputs::<D>(&self.0, ev, &mut Vec::new());
+        let mut params = self.0.clone();
         if let Some(sampling) = D::SAMPLING {
-            (sampling.prepare)(Self::of(shown), &mut params, &mut inputs);
+            (sampling.make_steady)(&mut params, &mut inputs);
         }
-        Self::scenario(params, &inputs)
+        D::normalize(&mut params);
+        if let Some((seed, shown)) = choice {
+            set_seed(&mut params, seed.into());
+            if let Some(sampling) = D::SAMPLING {
+                (sampling.prepare)(Self::of(shown), &mut params, &mut inputs);
+            }
+        }
+        let ev = D::notation(&params).write_all(&inputs);
+        (Box::new(Self(params)), ev)
     }
 
     fn start(&self, ev: &str, events: u64, warnings: &mut Vec<Warning>) -> Box<dyn Instance> {

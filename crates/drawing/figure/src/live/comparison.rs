@@ -39,7 +39,7 @@ impl Figure {
         if slider.is_none() || slider != comparison.slider {
             // A replay of the last change may not have reached its result yet.
             let at = self.now().max(comparison.result_at);
-            let result = self.is_judged.then(|| self.result_from(at)).flatten();
+            let result = self.status.is_judged.then(|| self.result_from(at)).flatten();
             comparison.title = result.map(|(_, headline)| headline.title);
             comparison.baseline = self.baseline(at);
             comparison.ghosts.get_mut().start_comparison();
@@ -67,10 +67,13 @@ impl Figure {
     /// Returns the sentence about a change that has left the run or its result as it was.
     pub(super) fn unchanged_remark(&self) -> Option<&'static str> {
         let Comparison { baseline, unchanged, result_at, .. } = &self.comparison;
-        let baseline = baseline.as_ref().filter(|_| self.is_checked)?;
-        let part = (*unchanged.get_or_init(|| self.unchanged_since(baseline, *result_at)))?;
-        // Any other moment may have another result.
-        (matches!(part, Unchanged::Run) || self.now() == *result_at).then(|| part.sentence())
+        let baseline = baseline.as_ref().filter(|_| self.status.is_checked)?;
+        match (*unchanged.get_or_init(|| self.unchanged_since(baseline, *result_at)))? {
+            Unchanged::Run => Some(tr!("Your change has no effect on this run.")),
+            // Any other moment may have another result.
+            Unchanged::Result if self.now() != *result_at => None,
+            Unchanged::Result => Some(tr!("Your change alters the run, but not this result.")),
+        }
     }
 
     /// Returns the label of the earlier result, once the playhead has reached a different one.

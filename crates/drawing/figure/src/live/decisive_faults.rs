@@ -7,37 +7,27 @@
 use super::Figure;
 use super::any_params::Params;
 use super::experiment::resting_time;
+use super::harmless_faults::FaultEffect;
 use super::script::restoring_cure;
 use super::stretch::end_of;
-use crate::{Explanation, Tone};
+use crate::Tone;
 use i18n::tr;
 use machine::Time;
 
-/// The settings that remove a run's decisive faults.
-#[derive(Clone)]
-pub(super) struct DecisiveFaults(Vec<(&'static str, String)>);
-
-impl DecisiveFaults {
-    /// Returns the sentence that names the faults.
-    pub fn sentence(&self) -> &'static str {
-        match self.0[..] {
-            [("loss", _)] => tr!("Message loss has changed this result."),
-            [("crash", _)] => tr!("Random crashes have changed this result."),
-            _ => tr!("Message loss or random crashes have changed this result."),
-        }
-    }
-
-    /// Returns the explanation, whose cure removes the faults.
-    pub fn explanation(&self) -> Explanation {
-        let cure = Some(restoring_cure(self.0.clone()));
-        Explanation { cause: self.sentence().to_owned(), cure }
-    }
+/// Returns the effect of the decisive faults that these settings remove.
+fn effect(removal: Vec<(&'static str, String)>) -> FaultEffect {
+    let sentence = match removal[..] {
+        [("loss", _)] => tr!("Message loss has changed this result."),
+        [("crash", _)] => tr!("Random crashes have changed this result."),
+        _ => tr!("Message loss or random crashes have changed this result."),
+    };
+    FaultEffect::Decisive(sentence, restoring_cure(removal))
 }
 
 impl Figure {
-    /// Returns the random faults, which the settings `calm` lack, if they have decided the result
-    /// at the time `at`.
-    pub(super) fn decisive_faults(&self, calm: &Params, at: Time) -> Option<DecisiveFaults> {
+    /// Returns the effect of the faults that the settings `calm` lack, if they have decided the
+    /// result at the time `at`.
+    pub(super) fn decisive_faults(&self, calm: &Params, at: Time) -> Option<FaultEffect> {
         let own = self.instance.outcome(at);
         if own.explanation().is_some() {
             return None;
@@ -50,7 +40,7 @@ impl Figure {
         let tone = headline.tone;
         if matches!(tone, Tone::Holds | Tone::Waiting) {
             let is_prevented = self.plan.as_ref()?.needs(&removal, headline, at);
-            return is_prevented.then_some(DecisiveFaults(removal));
+            return is_prevented.then(|| effect(removal));
         }
         let control = calm.complete(&self.instance.ev())?;
         let end = end_of(&*control);
@@ -68,6 +58,6 @@ impl Figure {
         if !is_comparable || [at.min(end), moment, end].into_iter().any(has_result) {
             return None;
         }
-        Some(DecisiveFaults(removal))
+        Some(effect(removal))
     }
 }

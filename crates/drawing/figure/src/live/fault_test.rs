@@ -147,7 +147,7 @@ impl Figure {
     /// Prepares the experiment that finds the faults behind the result at the playhead. Returns
     /// `None` if there is no result yet, or if no fault has occurred.
     pub fn fault_test(&self) -> Option<FaultTest> {
-        let (now, nodes) = (self.now(), self.instance.node_names());
+        let (now, nodes) = (self.now(), self.params.node_names());
         let inputs = nodes.map_or_default(|it| it.read_inputs(&self.instance.ev()).0);
         let of_setting = |it| Some(Fault::of_setting(it, self.start_of(it)?, &inputs));
         let mut faults: Vec<_> = self.entry.faults.iter().copied().filter_map(of_setting).collect();

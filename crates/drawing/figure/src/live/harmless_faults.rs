@@ -8,12 +8,11 @@
 
 use super::Figure;
 use super::any_params::Params;
-use super::decisive_faults::DecisiveFaults;
 use super::experiment::resting_time;
 use super::instance::Instance;
 use super::script::without_faults;
 use crate::run::FaultEvent;
-use crate::{Cue, CueKind, Frame, MilestoneId, MilestoneResult, RunTarget, Tone};
+use crate::{Cue, CueKind, Cure, Frame, MilestoneId, MilestoneResult, RunTarget, Tone};
 use i18n::tr;
 use machine::Time;
 use scene::{PlacedPane, Playback, Rect, Scene};
@@ -69,22 +68,17 @@ fn loss_marks(run: &mut dyn Instance, at: Time, panes: &[PlacedPane]) -> Vec<Rec
     scene.hits.iter().filter(|hit| hit.symbol == LOST).map(|hit| hit.rect).collect()
 }
 
-/// The numbers of a run's harmless faults.
-#[derive(Clone, Copy)]
-pub(super) struct HarmlessFaults {
-    losses: usize,
-    crashes: usize,
-}
-
 /// The effect of a run's random faults on its result.
 #[derive(Clone)]
 pub(super) enum FaultEffect {
-    Harmless(HarmlessFaults),
-    Decisive(DecisiveFaults),
+    /// The faults are harmless, as this sentence says.
+    Harmless(String),
+    /// The faults are decisive, as this sentence says. The cure removes them.
+    Decisive(&'static str, Cure),
 }
 
 /// Returns the sentence about harmless faults.
-pub(super) fn sentence(HarmlessFaults { losses, crashes }: HarmlessFaults) -> String {
+fn sentence(losses: usize, crashes: usize) -> String {
     match (losses, crashes) {
         (0, 0) => tr!("By chance, no random fault has occurred so far.").to_owned(),
         (_, 0) => tr!("{count} message was lost at random, but it did not matter."
@@ -101,10 +95,10 @@ impl Figure {
     /// of a finding.
     pub(super) fn fault_effect(&self) -> Option<FaultEffect> {
         // The test costs two more runs, so a drag postpones it like any auxiliary work.
-        if self.is_dragged && !self.is_checked {
+        if self.is_dragged && !self.status.is_checked {
             return None;
         }
-        let (now, mut cached) = (self.now(), self.fault_note.borrow_mut());
+        let (now, mut cached) = (self.now(), self.status.fault_note.borrow_mut());
         cached.take_if(|(at, _)| *at != now);
         cached.get_or_insert_with(|| (now, self.compare_with_control(now))).1.clone()
     }
@@ -112,14 +106,14 @@ impl Figure {
     fn compare_with_control(&self, at: Time) -> Option<FaultEffect> {
         let calm = without_faults(&self.params, self.entry.specs);
         // The second run of a pair has random faults of its own.
-        if *calm == *self.params || self.timing.pair().is_some() {
+        if *calm == *self.params || self.timing.pair.is_some() {
             return None;
         }
         let harmless = self.harmless_faults(&calm, at).map(FaultEffect::Harmless);
-        harmless.or_else(|| self.decisive_faults(&calm, at).map(FaultEffect::Decisive))
+        harmless.or_else(|| self.decisive_faults(&calm, at))
     }
 
-    fn harmless_faults(&self, calm: &Params, at: Time) -> Option<HarmlessFaults> {
+    fn harmless_faults(&self, calm: &Params, at: Time) -> Option<String> {
         let run = Some(&*self.instance).filter(|run| run.faults().is_some())?;
         let cues = episode(run, at);
         let keys = cues.iter().flat_map(|cue| &cue.key_messages);
@@ -144,7 +138,7 @@ impl Figure {
         // A partition leaves marks in both runs.
         let expected = loss_marks(&mut *control, moment, &panes);
         let is_expected = |mark: &Rect| expected.iter().any(|it| it.overlaps(*mark));
-        marks.iter().all(is_expected).then_some(HarmlessFaults { losses, crashes })
+        marks.iter().all(is_expected).then(|| sentence(losses, crashes))
     }
 
     /// Returns the moment of the control run's result, if that run has the episode `cues`, and this

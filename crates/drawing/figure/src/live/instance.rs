@@ -14,7 +14,7 @@ use i18n::tr;
 use machine::Time;
 use params::Warning;
 use scene::{Playback, Scene};
-use sim::{INPUTS_MAX, NodeNames};
+use sim::INPUTS_MAX;
 use std::any::Any;
 
 /// The state and the run of any diagram.
@@ -33,14 +33,13 @@ pub trait Instance: Any {
     fn hash(&self) -> u64;
     fn remove_input(&mut self, index: usize);
     fn warnings(&self) -> Vec<Warning>;
-    fn node_names(&self) -> Option<NodeNames>;
     fn input_count(&self) -> usize;
     fn inputs(&self) -> Vec<InterventionRecord>;
     fn ineffective_inputs(&self) -> Vec<InterventionRecord>;
     /// Returns the interventions in link syntax.
     fn ev(&self) -> String;
-    /// Returns the interventions at the indices that `keeps` accepts, in link syntax.
-    fn ev_of(&self, keeps: &dyn Fn(usize) -> bool) -> String;
+    /// Returns the interventions that have had an effect, in link syntax.
+    fn effective_ev(&self) -> String;
     /// Adds the intervention with this code at the playhead.
     fn intervene(&mut self, code: &str) -> Result<(), String>;
     fn set_params(&mut self, params: &dyn AnyParams);
@@ -144,10 +143,6 @@ impl<D: Diagram> Instance for TypedInstance<D> {
         self.run.warnings(&D::notation(&self.params))
     }
 
-    fn node_names(&self) -> Option<NodeNames> {
-        D::notation(&self.params).node_names()
-    }
-
     fn input_count(&self) -> usize {
         self.run.inputs().len()
     }
@@ -164,11 +159,11 @@ impl<D: Diagram> Instance for TypedInstance<D> {
         D::notation(&self.params).write_all(self.run.inputs())
     }
 
-    fn ev_of(&self, keeps: &dyn Fn(usize) -> bool) -> String {
-        let mut inputs = self.run.inputs().to_vec();
-        let mut indices = 0..;
-        inputs.retain(|_| indices.next().is_some_and(keeps));
-        D::notation(&self.params).write_all(&inputs)
+    fn effective_ev(&self) -> String {
+        let (notation, mut inputs) = (D::notation(&self.params), self.run.inputs().to_vec());
+        let id = |input: &InputOf<D::Run>| (notation.time_of(input), notation.write(input));
+        inputs.retain(|input| self.run.ineffective_inputs().iter().all(|it| id(it) != id(input)));
+        notation.write_all(&inputs)
     }
 
     fn intervene(&mut self, code: &str) -> Result<(), String> {

@@ -30,7 +30,7 @@ impl Figure {
             params: self.params.clone(),
             ev: self.instance.ev(),
         });
-        self.sheet.take();
+        self.status.sheet.take();
     }
 
     /// Returns the notes on the present run.
@@ -46,7 +46,7 @@ impl Figure {
     /// Adds the notes after `since` to a sketch of this figure's run.
     pub(super) fn add_notes(&self, sketch: &mut Sketch, since: Option<Time>) {
         // A run may end with its last decision, before the time of a note.
-        let is_whole = self.is_complete && !sketch.is_truncated;
+        let is_whole = self.status.is_complete && !sketch.is_truncated;
         for note in self.notes().iter().filter(|it| Some(it.at) > since) {
             // A brief sketch may draw a client as a part of its own node.
             let actor = index_of(sketch, &note.id).or_else(|| {

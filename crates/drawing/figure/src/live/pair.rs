@@ -1,7 +1,6 @@
 //! A second run on the figure's clock, and the comparison of two runs for an observer.
 
 use super::any_params::Params;
-use super::scenario::Scenario;
 use super::settings::repaired;
 use super::{Figure, SLICE};
 use crate::Clock;
@@ -18,8 +17,6 @@ pub struct Pair {
     pub figure: Figure,
     pub observers: Vec<String>,
     pub titles: [String; 2],
-    /// The scenario of the first run, if it has one.
-    pub first_scenario: Option<Box<Scenario>>,
     /// The second run's own settings, which are applied again after each change.
     overrides: Vec<(String, String)>,
     /// Each run's settings and interventions before a series of changes to the settings.
@@ -127,27 +124,22 @@ impl Figure {
             .filter(|id| self.param_value(id) != other.param_value(id))
             .map(|id| (id.to_owned(), other.param_value(id).unwrap_or_default()))
             .collect();
-        self.timing.set_pair(Box::new(Pair {
-            figure: other,
-            observers: names,
-            titles,
-            first_scenario: None,
-            overrides,
-            origins: None,
-        }));
-        self.is_judged = false;
-        self.sheet.take();
+        let pair = Pair { figure: other, observers: names, titles, overrides, origins: None };
+        self.timing.stop_stretching();
+        self.timing.pair = Some(Box::new(pair));
+        self.status.is_judged = false;
+        self.status.sheet.take();
     }
 
     /// Returns the second run of a pair.
     pub fn partner(&self) -> Option<&Self> {
-        self.timing.pair().map(|pair| &pair.figure)
+        self.timing.pair.as_ref().map(|pair| &pair.figure)
     }
 
     /// Returns the settings that the second run of a pair keeps. At first, they are those in which
     /// it differs from the first run.
     pub fn partner_overrides(&mut self) -> Option<&mut Vec<(String, String)>> {
-        self.timing.pair_mut().map(|pair| &mut pair.overrides)
+        self.timing.pair.as_mut().map(|pair| &mut pair.overrides)
     }
 
     /// Sets several parameters at once, and the interventions if they are given, in this run and in
@@ -157,7 +149,7 @@ impl Figure {
         pairs: &[(String, String)],
         ev: Option<String>,
     ) -> Result<(), Warning> {
-        let Some(mut pair) = self.timing.take_pair() else { return self.change_run(pairs, ev) };
+        let Some(mut pair) = self.timing.pair.take() else { return self.change_run(pairs, ev) };
         let scenario = |run: &Self| (run.params.clone(), run.instance.ev());
         let origins = pair.origins.take().unwrap_or_else(|| [&*self, &pair.figure].map(scenario));
         let shared = pairs.iter().filter(|(id, _)| pair.overrides.iter().all(|it| it.0 != *id));
@@ -168,15 +160,15 @@ impl Figure {
             self.restore_interventions(first);
             pair.figure.restore_interventions(second);
         }
-        self.timing.set_pair(pair);
-        self.is_judged = false;
-        self.sheet.take();
+        self.timing.pair = Some(pair);
+        self.status.is_judged = false;
+        self.status.sheet.take();
         result
     }
 
     /// Brings back the interventions that an earlier position of a control has ruled out.
     fn restore_interventions(&mut self, (params, ev): &(Params, String)) {
-        if self.timing.scenario().is_none()
+        if self.timing.scenario.is_none()
             && self.instance.ev() != *ev
             && self.params.preserved_since(&**params) != Preserved::Nothing
         {
@@ -188,10 +180,10 @@ impl Figure {
 
     /// Returns the second run of a pair, in order to change its interventions.
     fn partner_to_change(&mut self) -> Option<&mut Self> {
-        let pair = self.timing.pair_mut()?;
+        let pair = self.timing.pair.as_mut()?;
         pair.origins = None;
-        self.is_judged = false;
-        self.sheet.take();
+        self.status.is_judged = false;
+        self.status.sheet.take();
         Some(&mut pair.figure)
     }
 

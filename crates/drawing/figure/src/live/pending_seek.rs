@@ -33,7 +33,7 @@ impl Figure {
         self.check_against_end();
         // The seek waits for the check against the end, which may clamp it.
         if let Some(pending_seek) = self.pending_seek
-            && self.is_end_checked
+            && self.status.is_end_checked
             && (pending_seek <= self.instance.computed_until() || self.instance.hit_limit())
         {
             self.pending_seek = None;

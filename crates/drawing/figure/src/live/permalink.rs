@@ -18,7 +18,7 @@ impl Figure {
             metric: self.chosen_metric.clone(),
             detail: self.detail,
             since: self.since.map(Time::as_us),
-            scenario: self.timing.scenario().map(|it| it.text.clone()),
+            scenario: self.timing.scenario.as_ref().map(|it| it.text.clone()),
             moment: with_moment.then(|| self.now().max(self.picture_start()).as_us()),
             ..migration::write(self.entry, &self.params)
         }

@@ -9,8 +9,7 @@ use crate::target::FocusTarget;
 use crate::{Frame, Narration, RunTarget};
 use i18n::tr;
 use machine::Time;
-use scene::{Beat, DrawnNetwork, Playback, Scene, Target, TextStyle};
-use std::cell::RefCell;
+use scene::{Beat, Playback, Scene, Target, TextStyle};
 
 /// The height of the sentence that replaces a sketch.
 const NOTICE_HEIGHT: f32 = 96.0;
@@ -19,14 +18,6 @@ impl Figure {
     /// Clears `into` and draws the run at the playhead, as a paused picture.
     pub fn draw(&mut self, frame: Frame, into: &mut Scene) {
         self.draw_with(frame, Playback::PAUSED, into);
-    }
-
-    /// Returns the state that each network in a paused picture shows, for tests.
-    pub fn drawn_networks(&mut self, frame: Frame) -> Vec<DrawnNetwork> {
-        let networks = RefCell::default();
-        let play = Playback { networks: Some(&networks), ..Playback::PAUSED };
-        self.draw_with(frame, play, &mut Scene::default());
-        networks.into_inner()
     }
 
     /// Like [`Figure::draw`], for any state of the playback. The figure adds its beat and its ghosts.
@@ -48,7 +39,7 @@ impl Figure {
         self.shows_sketch = self.entry.is_sketch(frame.view);
         if self.shows_curve {
             // Called for its side effect of updating the curves.
-            self.current_curves();
+            self.curves();
             return draw_chart(self.sliders.enlarged_curve(), into);
         }
         if let Some(drawing) = self.drawing(frame.view) {
@@ -73,7 +64,7 @@ impl Figure {
 
     /// Returns the emphasis at the playhead. A run has none until it is computed.
     pub fn beat(&self, is_playing: bool) -> Beat {
-        if !self.is_judged {
+        if !self.status.is_judged {
             return Beat::default();
         }
         let mut beat = self.beats.get_or_init(|| self.narration()).beat_at(self.now(), is_playing);
@@ -120,7 +111,7 @@ impl Figure {
         let is_shown = |key: &&str| ids.contains(key) && self.params.text(key).is_some();
         let shows_durations = LATENCY_KEYS.iter().any(is_shown);
         if std::mem::replace(&mut self.shows_durations, shows_durations) != shows_durations {
-            self.sheet.take();
+            self.status.sheet.take();
         }
     }
 
@@ -135,13 +126,7 @@ impl Figure {
     /// # Errors
     /// Returns the sentence that the view shows instead.
     pub fn sheet(&self) -> Result<&Sheet, &str> {
-        self.sheet.get_or_init(|| self.new_sheet()).as_ref().map_err(String::as_str)
-    }
-
-    /// Returns the height that the sketch needs at a width.
-    pub fn sketch_height(&self, width: f32) -> f32 {
-        let height = self.entry.sketch_view().and_then(|view| self.needed_height(view, width));
-        height.unwrap_or(NOTICE_HEIGHT)
+        self.status.sheet.get_or_init(|| self.new_sheet()).as_ref().map_err(String::as_str)
     }
 
     /// Returns the height that a sketch or a sequence needs at a width. Other views fill any height.
@@ -171,7 +156,7 @@ impl Figure {
 
     /// Returns the time at which the link makes the figure rest, until the run changes.
     fn chosen_time(&self) -> Option<Time> {
-        self.link_time.filter(|at| *at > Time::ZERO).map(|at| at.min(self.end()))
+        self.status.link_time.filter(|at| *at > Time::ZERO).map(|at| at.min(self.end()))
     }
 
     /// Returns the pace at which a repeating figure plays a view, from its start to its outcome.
@@ -190,7 +175,7 @@ impl Figure {
 
     fn new_sheet(&self) -> Result<Sheet, String> {
         let mut sheet = Sheet { chosen_time: self.chosen_time(), ..Sheet::default() };
-        let Some(pair) = self.timing.pair() else {
+        let Some(pair) = &self.timing.pair else {
             sheet.runs.push((String::new(), self.sketch_of(self)?));
             sheet.finding_time = self.instance.outcome(self.computed_until()).moment();
             return Ok(sheet);
@@ -218,7 +203,7 @@ impl Figure {
             sketch.show_durations();
         }
         // The runs of a pair keep the same actors.
-        if self.timing.pair().is_none() && self.hides_idle_clients {
+        if self.timing.pair.is_none() && self.hides_idle_clients {
             sketch.remove_idle_clients();
         }
         let nodes = sketch.node_count();

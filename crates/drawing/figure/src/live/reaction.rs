@@ -1,7 +1,7 @@
 //! Decides the playhead and the playback after a reader's change.
 //!
 //! A page passes each [`Change`] to [`Figure::react`], together with the state of its playback, and
-//! carries out the [`Reaction`]. The page itself knows nothing about the kinds of timing.
+//! carries out the [`Reaction`]. The page itself knows nothing about timing.
 //!
 //! A *cycle* is the part of the run that a bare, paired or repeating figure plays
 //! ([`Figure::cycle`]). The page moves such a figure to its outcome once the run is computed.
@@ -216,7 +216,7 @@ impl Figure {
         let before = Before {
             playback,
             was_at_end: playback.moment >= self.end(),
-            had_scenario: self.timing.scenario().is_some(),
+            had_scenario: self.timing.scenario.is_some(),
             event_count: self.event_count(),
         };
         let change = match change {
@@ -247,7 +247,7 @@ impl Figure {
 
     /// Returns true if the run counts steps. So does a scenario of such a diagram, although it has a clock.
     fn counts_steps(&self) -> bool {
-        let clock = if self.timing.scenario().is_some() { self.entry.clock } else { self.clock() };
+        let clock = if self.timing.scenario.is_some() { self.entry.clock } else { self.clock() };
         matches!(clock, Clock::Steps(_))
     }
 
@@ -283,9 +283,7 @@ impl Figure {
                 }
             }
             // A scenario or a stretched script has moved the playhead to its outcome.
-            Change::Phrase(_)
-                if rests && (before.had_scenario || self.timing.origin().is_some()) =>
-            {
+            Change::Phrase(_) if rests && (before.had_scenario || self.timing.origin.is_some()) => {
                 self.requested_time()
             }
             Change::Setting(..) | Change::Phrase(_) => moment,

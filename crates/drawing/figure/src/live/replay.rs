@@ -26,12 +26,12 @@ impl Figure {
 
     /// Returns the kinds of the run's outcomes in time order, once the run is computed.
     pub(super) fn outcome_kinds(&self) -> Option<Vec<CueKind>> {
-        let narration = self.is_judged.then(|| self.current_narration())?;
+        let narration = self.status.is_judged.then(|| self.current_narration())?;
         Some(narration.cues.iter().filter(|cue| cue.is_outcome).map(|cue| cue.kind).collect())
     }
 
     fn current_narration(&self) -> Cow<'_, Narration> {
-        if self.is_judged {
+        if self.status.is_judged {
             Cow::Borrowed(self.beats.get_or_init(|| self.narration()))
         } else {
             Cow::Owned(self.narration())

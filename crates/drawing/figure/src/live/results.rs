@@ -2,7 +2,7 @@
 
 use super::Figure;
 use super::experiment::resting_time;
-use super::harmless_faults::{self, FaultEffect};
+use super::harmless_faults::FaultEffect;
 use super::script::{Plan, without_faults};
 use crate::TraceEvent;
 use crate::{Account, Clock, InterventionRecord, LogLine, Mark, MarkKind, Narration, Outcome};
@@ -48,7 +48,7 @@ impl Figure {
         &self,
         outcome: &dyn Outcome,
     ) -> (Option<String>, Option<Explanation>) {
-        let is_resting = self.is_judged && outcome.moment() == Some(self.now());
+        let is_resting = self.status.is_judged && outcome.moment() == Some(self.now());
         let explain = |outcome: &dyn Outcome| match &self.plan {
             Some(plan) => plan.explanation(outcome),
             None => outcome.explanation(),
@@ -70,14 +70,22 @@ impl Figure {
             Some(plan) => plan.result(outcome.headline(), self.now()),
             None => outcome.headline(),
         };
-        let (caption, explanation) = self.explain_playhead(&*outcome);
-        let (harmless, decisive) = match caption.as_ref().and_then(|_| self.fault_effect()) {
-            Some(FaultEffect::Harmless(faults)) => (Some(faults), None),
-            Some(FaultEffect::Decisive(faults)) => (None, Some(faults)),
-            None => (None, None),
-        };
+        let (caption, mut explanation) = self.explain_playhead(&*outcome);
+        let mut note = self
+            .is_sampled
+            .then_some(tr!("This is one of the runs that were sampled for the chart."));
+        let mut harmless_faults = None;
+        match caption.as_ref().and_then(|_| self.fault_effect()) {
+            Some(FaultEffect::Harmless(sentence)) => harmless_faults = Some(sentence),
+            Some(FaultEffect::Decisive(sentence, cure)) => {
+                explanation.get_or_insert(Explanation { cause: sentence.into(), cure: Some(cure) });
+                note.get_or_insert(sentence);
+            }
+            None => {}
+        }
         // A run that counts steps can always be continued by the reader.
-        let is_over = self.clock() == Clock::Time && self.is_checked && self.now() >= self.end();
+        let is_over =
+            self.clock() == Clock::Time && self.status.is_checked && self.now() >= self.end();
         let metrics = account.metrics();
         let verdicts = self.supported_verdicts(account.verdicts(), self.now());
         let headline =
@@ -85,18 +93,15 @@ impl Figure {
         self.names.in_report(Report {
             earlier_result: self.earlier_result(&headline),
             unchanged: self.unchanged_remark(),
-            harmless_faults: harmless.map(harmless_faults::sentence),
+            harmless_faults,
             headline: if is_over { headline.at_end() } else { headline },
             caption,
-            explanation: explanation.or_else(|| Some(decisive.as_ref()?.explanation())),
-            note: self
-                .is_sampled
-                .then_some(tr!("This is one of the runs that were sampled for the chart."))
-                .or_else(|| Some(decisive.as_ref()?.sentence())),
+            explanation,
+            note,
             earlier_outcome: self
                 .plan
                 .as_ref()
-                .filter(|_| self.timing.script().is_some())
+                .filter(|_| self.timing.script.is_some())
                 .and_then(Plan::earlier_outcome),
             scenario: self.scenario_status(),
             values: account.colored_values(),

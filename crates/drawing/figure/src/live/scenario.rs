@@ -78,7 +78,8 @@ impl Figure {
         let (origin, own, status) = (None, Vec::new(), None);
         let needs_check = performer.fails_as_written();
         let scenario = Scenario { text, performer, opened, wanted, origin, own, status };
-        self.timing.set_scenario(Box::new(scenario));
+        self.timing.stop_stretching();
+        self.timing.scenario = Some(Box::new(scenario));
         if needs_check {
             self.check_scenario();
         }
@@ -107,12 +108,12 @@ impl Figure {
         self.rerun(params, Some(shown.ev.clone()));
         self.since = shown.since.or(scenario.opened.1.since).map(Time::us);
         self.set_notes(crate::notes::parse(notes, &mut Vec::new()));
-        self.link_time = shown.moment.map(Time::us);
-        self.timing.set_scenario(scenario);
+        self.status.link_time = shown.moment.map(Time::us);
+        self.timing.scenario = Some(scenario);
         let is_computed = (0..EAGER_SLICES).any(|_| !self.work(SLICE));
         let rests_at_finding = is_computed && !self.shows_sketch;
         let finding = rests_at_finding.then(|| resting_time(&*self.instance, self.end())).flatten();
-        self.request_seek(self.link_time.or(finding).unwrap_or(self.end()));
+        self.request_seek(self.status.link_time.or(finding).unwrap_or(self.end()));
         Ok(warning)
     }
 
@@ -120,12 +121,12 @@ impl Figure {
     /// after Undo. The [report](Figure::report) then has the result, unless the link has other times
     /// than its scenario.
     pub fn check_scenario(&mut self) {
-        if let Some(scenario) = self.timing.scenario_mut().filter(|it| it.status.is_none()) {
+        if let Some(scenario) = self.timing.scenario.as_mut().filter(|it| it.status.is_none()) {
             let performed =
                 scenario.perform(self.entry).filter(|it| it.link.ev == self.instance.ev());
             scenario.status = performed.map(|it| scenario.status_with(it.deviation));
         }
-        if let Some(pair) = self.timing.pair_mut() {
+        if let Some(pair) = &mut self.timing.pair {
             pair.figure.check_scenario();
         }
     }
@@ -133,11 +134,11 @@ impl Figure {
     /// Returns the status of the figure's scenario, or of both scenarios of a pair.
     pub(super) fn scenario_status(&self) -> Option<ScenarioStatus> {
         let of = |run: &Self, index| {
-            let status = run.timing.scenario()?.status.clone()?;
+            let status = run.timing.scenario.as_ref()?.status.clone()?;
             let deviation = status.deviation.map(|it| self.with_actors(it, index));
             Some(ScenarioStatus { deviation, ..status })
         };
-        let Some(pair) = self.timing.pair() else { return of(self, 0) };
+        let Some(pair) = &self.timing.pair else { return of(self, 0) };
         let statuses = [of(self, 0), of(&pair.figure, 1)];
         let titled = statuses.iter().zip(pair.shown_titles()).filter_map(|(status, name)| {
             let meaning = status.as_ref()?.deviation.as_ref()?;

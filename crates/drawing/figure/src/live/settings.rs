@@ -70,12 +70,12 @@ impl Figure {
     pub(super) fn rerun(&mut self, params: Params, ev: Option<String>) -> Option<Warning> {
         let (before, ev_before) = (std::mem::replace(&mut self.params, params), self.instance.ev());
         self.instance.set_params(&*self.params);
-        self.link_fingerprint = None;
+        self.status.link_fingerprint = None;
         self.sliders.invalidate();
-        self.sheet.take();
+        self.status.sheet.take();
         self.beats.take();
         self.comparison = super::Comparison::default();
-        self.fault_note.take();
+        self.status.fault_note.take();
         let preserved = self.params.preserved_since(&*before);
         if preserved == Preserved::Run && ev.is_none() {
             self.instance.sync_to_playhead();
@@ -98,14 +98,16 @@ impl Figure {
         removal_warning(removed)
     }
 
-    /// Builds the run again after its interventions have changed, if its configuration depends on
-    /// them.
-    pub(super) fn rebuild_for_inputs(&mut self) {
+    /// Updates the figure after the interventions have changed. The run is built again if its
+    /// configuration depends on them.
+    pub(super) fn follow_changed_inputs(&mut self) {
         if self.params.depends_on_inputs() {
             let now = self.instance.now();
             self.instance.rebuild(None, self.events);
             self.request_seek(now);
         }
+        self.forget_scenario();
+        self.reset_run_status();
     }
 
     /// Like [`Self::params_after`], for a control whose earlier changes have led from `origin` to
@@ -187,8 +189,8 @@ impl Figure {
     /// Makes all later changes of settings keep the times of the interventions.
     pub fn keep_times(&mut self) {
         self.keeps_times = true;
-        self.timing.take_scenario();
-        if let Some(pair) = self.timing.pair_mut() {
+        self.timing.scenario = None;
+        if let Some(pair) = &mut self.timing.pair {
             pair.figure.keep_times();
         }
     }
@@ -226,7 +228,7 @@ impl Figure {
         pairs: &[(String, String)],
         ev: Option<String>,
     ) -> Result<(), Warning> {
-        let scenario = self.timing.take_scenario().filter(|_| ev.is_none());
+        let scenario = self.timing.scenario.take().filter(|_| ev.is_none());
         let damage = match scenario.map(|it| self.change_scenario(it, pairs)) {
             Some(Ok(warning)) => return warning.map_or(Ok(()), Err),
             Some(Err(damage)) => Some(damage),

@@ -9,7 +9,7 @@ use super::experiment::resting_time;
 use crate::curves::{
     ChartTarget, CurvePlan, CurvePoint, Curves, HiddenFaults, RUNS, SliderCurve, grid,
 };
-use crate::{Action, Entry, Figure, InterventionRecord, MenuItem};
+use crate::{Action, Entry, Figure, MenuItem};
 use i18n::tr;
 use params::{Link, Spec};
 use scene::Target;
@@ -33,22 +33,6 @@ impl Sliders {
         self.is_current = false;
     }
 
-    /// Selects the slider that has the curve.
-    pub fn select(&mut self, id: &str) {
-        if self.enlarged.as_deref() != Some(id) {
-            self.enlarged = Some(id.to_owned());
-            self.invalidate();
-        }
-    }
-
-    /// Chooses the sliders that can have the curve.
-    pub fn choose(&mut self, ids: Vec<String>) {
-        if self.chosen.as_ref() != Some(&ids) {
-            self.chosen = Some(ids);
-            self.invalidate();
-        }
-    }
-
     /// Returns the curve that the view "Many runs" shows.
     pub fn enlarged_curve(&self) -> Option<(&Curves, &SliderCurve)> {
         let curves = self.curves.as_ref()?;
@@ -68,7 +52,7 @@ impl Sliders {
 
 /// Returns the link of the sample for these settings and interventions, and notes its faults.
 fn sample_link(entry: &Entry, params: &Params, ev: &str, faults: &mut HiddenFaults) -> String {
-    let (params, ev) = params.steady(ev);
+    let (params, ev) = params.sampled(ev, None);
     let inputs = params.node_names().map_or_default(|names| names.read_inputs(&ev).0);
     faults.add(&|id| params.text(id), &inputs);
     let mut pairs = params.to_pairs();
@@ -108,8 +92,8 @@ impl Figure {
     /// Returns the reader's own settings and interventions. They differ from those of the shown
     /// run if its script is stretched.
     pub(super) fn reader_scenario(&self) -> (&Params, String) {
-        match self.timing.script() {
-            Some(script) => (&script.params, script.ev.clone()),
+        match &self.timing.script {
+            Some((script, _)) => (&script.params, script.ev.clone()),
             None => (&self.params, self.instance.ev()),
         }
     }
@@ -141,8 +125,30 @@ impl Figure {
         })
     }
 
-    /// Returns the curves for the present settings, if the diagram has a measure.
-    pub(super) fn current_curves(&mut self) -> Option<&mut Curves> {
+    /// Chooses the sliders that can have the curve, in place of the visible ones.
+    pub fn choose_curves(&mut self, ids: Vec<String>) {
+        if self.sliders.chosen.as_ref() != Some(&ids) {
+            self.sliders.chosen = Some(ids);
+            self.sliders.invalidate();
+        }
+    }
+
+    /// Selects the slider whose curve the small chart and the view "Many runs" show.
+    pub fn enlarge_curve(&mut self, id: &str) {
+        if self.sliders.enlarged.as_deref() != Some(id) {
+            self.sliders.enlarged = Some(id.to_owned());
+            self.sliders.invalidate();
+        }
+    }
+
+    /// Returns the id of the slider whose curve the view "Many runs" shows.
+    pub fn enlarged_curve(&mut self) -> Option<&'static str> {
+        Some(self.curves()?.plan().curve.as_ref()?.spec.id)
+    }
+
+    /// Returns the curve of the selected slider for the present settings. Returns `None` if the diagram
+    /// has no measure, or if the settings do not fit in a link.
+    pub fn curves(&mut self) -> Option<&mut Curves> {
         if !self.sliders.is_current {
             self.sliders.is_current = true;
             match (self.plan_curves(), &mut self.sliders.curves) {
@@ -156,18 +162,13 @@ impl Figure {
     /// Shows the run with the given seed from the sample of these settings and interventions, at
     /// its [decisive time](Self::decisive_time).
     pub(super) fn show_sampled_run(&mut self, (params, ev): (&Params, &str), seed: u32) {
-        let (params, ev) = params.sampled(ev, seed, &*self.params);
+        let (params, ev) = params.sampled(ev, Some((seed, &*self.params)));
         self.rerun(params.clone(), Some(ev));
         while self.work(u32::MAX) {}
         // Remove ineffective faults, such as one on a crashed process. They would only cause
         // warnings about the link.
-        let (inputs, ineffective) = (self.instance.inputs(), self.instance.ineffective_inputs());
-        if !ineffective.is_empty() {
-            let is_effective = |input: &InterventionRecord| {
-                !ineffective.iter().any(|it| it.code == input.code && it.at == input.at)
-            };
-            let ev = self.instance.ev_of(&|index| is_effective(&inputs[index]));
-            self.rerun(params, Some(ev));
+        if !self.instance.ineffective_inputs().is_empty() {
+            self.rerun(params, Some(self.instance.effective_ev()));
             while self.work(u32::MAX) {}
         }
         self.request_seek(resting_time(&*self.instance, self.end()).unwrap_or(self.end()));

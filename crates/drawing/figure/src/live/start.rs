@@ -199,7 +199,7 @@ impl Figure {
         let (change, _) = Link::parse(query);
         let subjects = typed_subjects(self.entry, &self.params, &change.pairs);
         let is_same = subjects.iter().all(|(id, value)| self.params.text(id) == *value);
-        if is_same || change.has_own_script() || self.timing.pair().is_some() {
+        if is_same || change.has_own_script() || self.timing.pair.is_some() {
             return None;
         }
         let Link { diagram, names, detail, metric, panes, .. } = self.link(false);

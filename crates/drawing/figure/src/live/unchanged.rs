@@ -7,7 +7,6 @@ use super::script::without_faults;
 use crate::diagram::Preserved;
 use crate::metric::Amount;
 use crate::{CueKind, Fingerprint, Headline, OutcomeKind, VerdictStatus};
-use i18n::tr;
 use machine::Time;
 
 /// The values by which two computed runs are compared.
@@ -37,7 +36,7 @@ pub enum Unchanged {
 impl Figure {
     /// Returns the baseline whose result is at the time `at`, once all runs are computed.
     pub(super) fn baseline(&self, at: Time) -> Option<Baseline> {
-        self.is_checked.then(|| Baseline {
+        self.status.is_checked.then(|| Baseline {
             params: self.params.clone(),
             run: self.run_summary(),
             result: self.result_from(at),
@@ -73,14 +72,5 @@ impl Figure {
         let is_moved = |id: &&str| self.params.text(id) != baseline.params.text(id);
         let is_main = self.entry.controls.iter().any(is_moved);
         (baseline.result.is_some() && !is_main).then_some(Unchanged::Result)
-    }
-}
-
-impl Unchanged {
-    pub(super) fn sentence(self) -> &'static str {
-        match self {
-            Self::Run => tr!("Your change has no effect on this run."),
-            Self::Result => tr!("Your change alters the run, but not this result."),
-        }
     }
 }

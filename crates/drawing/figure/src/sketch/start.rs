@@ -2,6 +2,7 @@
 
 use super::Sketch;
 use machine::Time;
+use scene::Target;
 
 impl Sketch {
     /// Reduces everything up to `since` to the starting state. A message or a request that is still
@@ -31,16 +32,21 @@ impl Sketch {
         }
     }
 
-    /// Removes the clients that have no request, no message and no note from the start on.
+    /// Returns true if an actor has a request, a message or a note from the start on.
+    #[must_use]
+    pub fn is_active(&self, actor: &Target) -> bool {
+        let is_own = |index: usize| self.actors[index].target == *actor;
+        let mut messages = self.messages.iter().filter(|it| it.ended > self.start);
+        let mut requests = self.requests.iter().filter(|it| is_own(it.client));
+        requests.any(|it| it.result.as_ref().is_none_or(|result| result.at > self.start))
+            || messages.any(|it| is_own(it.from) || is_own(it.to))
+            || self.notes.iter().any(|it| is_own(it.actor))
+    }
+
+    /// Removes the clients that are not [active](Self::is_active).
     pub fn remove_idle_clients(&mut self) {
-        let start = self.start;
         for index in (self.node_count()..self.actors.len()).rev() {
-            let mut requests = self.requests.iter().filter(|it| it.client == index);
-            let mut messages = self.messages.iter().filter(|it| [it.from, it.to].contains(&index));
-            if requests.any(|it| it.result.as_ref().is_none_or(|result| result.at > start))
-                || messages.any(|it| it.ended > start)
-                || self.notes.iter().any(|it| it.actor == index)
-            {
+            if self.is_active(&self.actors[index].target) {
                 continue;
             }
             self.actors.remove(index);

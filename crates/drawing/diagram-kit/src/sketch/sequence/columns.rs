@@ -16,7 +16,7 @@ pub struct Columns {
     runs: Vec<Vec<(Time, usize)>>,
     count: usize,
     /// The number of columns up to the time at which the figure rests. A part ends there.
-    resting: usize,
+    pub resting: usize,
 }
 
 impl Columns {
@@ -62,11 +62,6 @@ impl Columns {
     pub fn whole(&self, medium: Medium) -> Option<Range<usize>> {
         let limit = if medium == Medium::Print { PRINTED_MAX } else { PART_MAX };
         (self.resting <= limit).then_some(0..self.resting)
-    }
-
-    /// Returns the part that ends where the figure rests.
-    pub fn resting_part(&self) -> Range<usize> {
-        self.part(self.resting - 1)
     }
 
     /// Returns the columns that are laid out together with `column`.

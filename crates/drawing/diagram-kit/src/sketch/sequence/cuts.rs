@@ -52,12 +52,6 @@ impl Order {
         best
     }
 
-    /// Adds the nodes that only one run of a pair has.
-    pub fn with_nodes_of(mut self, sketch: &Sketch) -> Self {
-        self.nodes.extend(self.nodes.len()..sketch.node_count());
-        self
-    }
-
     /// Returns the position of a node among the nodes.
     pub fn position(&self, node: usize) -> usize {
         self.nodes.iter().position(|it| *it == node).unwrap_or(0)

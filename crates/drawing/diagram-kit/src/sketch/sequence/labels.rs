@@ -11,14 +11,12 @@ use super::arrows::Arrow;
 use super::barriers::Barrier;
 use super::grid::Grid;
 use super::panel::Builder;
+pub use crate::cast::Line;
 use crate::sketch::links::crossing;
-use figure::sketch::{Ending, RequestResult};
+use figure::sketch::RequestResult;
 use machine::Time;
 use scene::metrics::{text_width, wrap};
 use scene::{Point, Rect, TextStyle};
-
-/// The two ends of a straight line.
-pub type Line = (Point, Point);
 
 /// The height of a line of a label.
 pub const LINE_HEIGHT: f32 = 15.0;
@@ -159,10 +157,8 @@ impl<'a> Placer<'a> {
         // Labels keep off the edge if two lines of text still fit outside the lanes.
         let edge = (grid.y(0) - 2.0 * LINE_HEIGHT - 5.0).clamp(0.0, 3.0);
         let bounds = Rect::new(0.0, edge, builder.length, grid.breadth() - 2.0 * edge);
-        let is_lost = |it: &&Arrow| {
-            let ending = builder.sketch.messages[it.message].ending;
-            it.ends && matches!(ending, Ending::Lost(_) | Ending::Undeliverable)
-        };
+        let is_lost =
+            |it: &&Arrow| it.ends && builder.sketch.messages[it.message].ending.loss().is_some();
         let lost = arrows.iter().filter(is_lost).map(|it| it.line).collect();
         Self { grid, bounds, lanes, solids, symbols, lines, lost, labels: Vec::new() }
     }

@@ -9,7 +9,7 @@ use super::labels::{LINE_HEIGHT, Label};
 use super::panel::{Builder, CUT_LEAD, LEAD_PADDING, Panel, shift, symbol_size};
 use super::run_lanes::{Change, Place, Symbol};
 use super::{HEIGHT_MAX, Layouts};
-use figure::sketch::{Ending, Message, PRINT_HEIGHT_MAX, Sheet};
+use figure::sketch::{Message, PRINT_HEIGHT_MAX, Sheet};
 use machine::Time;
 use std::ops::Range;
 
@@ -286,9 +286,7 @@ impl<'a> Spacing<'a> {
             self.connect(run, [request.begun, ended].map(|at| (request.client, at)), 0.0, 0.0);
         }
         for message in &sketch.messages {
-            if matches!(message.ending, Ending::Delivered | Ending::Ignored)
-                && !self.grid.is_tight()
-            {
+            if message.ending.loss().is_none() && !self.grid.is_tight() {
                 self.add_obstacles(run, message);
             }
         }
@@ -446,7 +444,7 @@ impl<'a> Spacing<'a> {
         let panel = |run: usize| {
             let (sketch, run_lanes) = (&self.sheet.runs[run].1, &self.layouts.lanes_of_runs[run]);
             let axis = self.layouts.columns.axis(run, sketch, start, &xs);
-            let is_last = start + count == self.layouts.columns.resting_part().end;
+            let is_last = start + count == self.layouts.columns.resting;
             Builder { sketch, run_lanes, grid: self.grid, axis, lead, length, is_last }.build()
         };
         let panels = (0..self.sheet.runs.len()).map(panel).collect();

@@ -1,7 +1,7 @@
 //! The lanes of one run, and the changes that each lane shows.
 
 use super::cuts::{self, Order};
-use figure::sketch::{Actor, Ending, Fill, Log, Look, Sheet, Sketch, Status, Value};
+use figure::sketch::{Fill, Log, Look, Sheet, Sketch, Status, Value};
 use i18n::tr;
 use machine::Time;
 use scene::{Color, TEXT, TextStyle};
@@ -65,10 +65,13 @@ impl RunLanes {
                 changes.push(Change::dot(at, actor, vec![note]));
             }
         }
-        let order = Order::new(sheet).with_nodes_of(sketch);
+        let mut order = Order::new(sheet);
+        // One run of a pair may have more nodes than the other.
+        order.nodes.extend(order.nodes.len()..sketch.node_count());
         let mut lanes = order.nodes.clone();
         for (index, actor) in sketch.actors.iter().enumerate().skip(lanes.len()) {
-            if observers.contains(&index) || sheet.runs.iter().any(|(_, it)| is_active(it, actor)) {
+            let is_active = || sheet.runs.iter().any(|(_, it)| it.is_active(&actor.target));
+            if observers.contains(&index) || is_active() {
                 lanes
                     .insert(client_position(sheet, &order, &lanes, actor.home.unwrap_or(0)), index);
             }
@@ -135,7 +138,7 @@ impl Change {
     /// Returns true if the actor sends or receives a message at the time of the change.
     fn meets_message(&self, sketch: &Sketch) -> bool {
         sketch.messages.iter().any(|it| {
-            let arrives = matches!(it.ending, Ending::Delivered | Ending::Ignored);
+            let arrives = it.ending.loss().is_none();
             (it.from, it.sent) == (self.actor, self.at)
                 || (arrives && (it.to, it.ended) == (self.actor, self.at))
         })
@@ -150,13 +153,7 @@ impl Change {
             let note = (text, TEXT.bold().color(color));
             match changes.iter_mut().find(|it| it.actor == actor) {
                 Some(change) => change.notes.push(note),
-                None => changes.push(Self {
-                    at,
-                    actor,
-                    symbol,
-                    notes: vec![note],
-                    place: Place::Column,
-                }),
+                None => changes.push(Self { symbol, ..Self::dot(at, actor, vec![note]) }),
             }
         }
         changes
@@ -207,13 +204,8 @@ impl Change {
         } else {
             Symbol::Dot
         };
-        (symbol != Symbol::Dot || !notes.is_empty()).then_some(Self {
-            at,
-            actor,
-            symbol,
-            notes,
-            place: Place::Column,
-        })
+        let is_shown = symbol != Symbol::Dot || !notes.is_empty();
+        is_shown.then_some(Self { at, actor, symbol, notes, place: Place::Column })
     }
 
     /// Returns the state with which a node's lane begins in a row, if there is any to show.
@@ -242,16 +234,6 @@ fn align_with_fault(sketch: &Sketch, changes: &mut [Change]) {
             changes[index].place = Place::WithFault;
         }
     }
-}
-
-/// Returns true if a client has a request, a message or a note in a sketch.
-fn is_active(sketch: &Sketch, client: &Actor) -> bool {
-    let is_client = |index: usize| sketch.actors[index].target == client.target;
-    let mut messages = sketch.messages.iter().filter(|it| it.ended > sketch.start);
-    let mut requests = sketch.requests.iter().filter(|it| is_client(it.client));
-    requests.any(|it| it.result.as_ref().is_none_or(|result| result.at > sketch.start))
-        || messages.any(|it| is_client(it.from) || is_client(it.to))
-        || sketch.notes.iter().any(|it| is_client(it.actor))
 }
 
 /// Returns the position of a client's lane. It is outside the nodes' lanes, so that their messages
