@@ -8,7 +8,7 @@ use crate::interrupt::Interrupt;
 use crate::terminal::print_stderr;
 use crate::text::{self, Align, table, wrapped};
 use anyhow::{Result, anyhow};
-use checked_models::{Exploration, MODELS, Report, SpecError, Violation};
+use checked_models::{Exploration, MODELS, Report, SpecError};
 use machine::Progress;
 use model_checker::Job;
 use params::Spec;
@@ -69,12 +69,11 @@ const ONE_THREAD_PER_CORE: usize = 0;
 /// Checks a model, or lists the models.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if args.list {
-        let list = if args.json {
-            serde_json::to_string(&checked_models::catalogue())? + "\n"
+        if args.json {
+            writeln!(out, "{}", serde_json::to_string(&checked_models::catalogue())?)?;
         } else {
-            model_list()
-        };
-        out.write_all(list.as_bytes())?;
+            print_models(out)?;
+        }
         return Ok(ExitStatus::Holds);
     }
     let model_and_settings = args.model.join(" ");
@@ -90,7 +89,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if args.json {
         writeln!(out, "{}", serde_json::to_string(&report.as_json(seconds))?)?;
     } else {
-        write!(out, "{}", format_report(&report, &format!("{seconds:.3}")))?;
+        print_report(&report, seconds, out)?;
     }
     Ok(if !report.violations.is_empty() {
         ExitStatus::Violated
@@ -141,15 +140,15 @@ fn with_suggestion(error: SpecError) -> anyhow::Error {
     }
 }
 
-/// Formats the report as text.
-fn format_report(report: &Report, seconds: &str) -> String {
-    let mut out = format!("{}\n", report.model);
+/// Prints the report as text.
+fn print_report(report: &Report, seconds: f64, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "{}", report.model)?;
     if let Some((executions, _)) = report.executions {
-        out.push_str(&format!("{executions} executions in {seconds} s\n"));
+        writeln!(out, "{executions} executions in {seconds:.3} s")?;
     } else {
         let Report { states, edges, depth, deadlocks, .. } = report;
-        out.push_str(&format!("{states} states, {edges} edges, depth {depth}, in {seconds} s; "));
-        out.push_str(&format!("{}\n", text::pluralize(u64::from(*deadlocks), "deadlock")));
+        write!(out, "{states} states, {edges} edges, depth {depth}, in {seconds:.3} s; ")?;
+        writeln!(out, "{}", text::pluralize(u64::from(*deadlocks), "deadlock"))?;
     }
     if let Some(counts) = report.valency {
         let row = |name: &str, count: u32| vec![name.to_owned(), count.to_string()];
@@ -161,53 +160,41 @@ fn format_report(report: &Report, seconds: &str) -> String {
             row("unknown", counts.unknown),
             row("with a decision", report.decided),
         ];
-        out.push_str(&format!("\n{}\n", table(&[Align::Left, Align::Right], &rows)));
+        writeln!(out, "\n{}", table(&[Align::Left, Align::Right], &rows))?;
         for (label, valency) in &report.initial {
-            out.push_str(&format!("{label}  {}\n", checked_models::valency_name(*valency)));
+            writeln!(out, "{label}  {}", checked_models::valency_name(*valency))?;
         }
     }
-    out.push('\n');
-    report
-        .violations
-        .iter()
-        .for_each(|violation| out.push_str(&format_violation(violation, report)));
+    writeln!(out)?;
+    let noun = if report.executions.is_some() { "execution" } else { "state" };
+    for violation in &report.violations {
+        writeln!(out, "✗ {} ({})", violation.property, text::pluralize(violation.count, noun))?;
+        for (index, line) in violation.witness.iter().enumerate() {
+            if violation.cycle == Some(index) {
+                writeln!(out, "    the following steps repeat forever:")?;
+            }
+            writeln!(out, "    {line}")?;
+        }
+        if let Some(link) = &violation.link {
+            writeln!(out, "    view this run: {link}")?;
+        }
+    }
     // A partial search does not prove the properties that it found no violation of.
     let glyph = if report.is_incomplete { '?' } else { '✓' };
-    report.unviolated.iter().for_each(|name| out.push_str(&format!("{glyph} {name}\n")));
-    report.conclusions.iter().for_each(|line| out.push_str(&wrapped(line, 0)));
-    out
-}
-
-fn format_violation(violation: &Violation, report: &Report) -> String {
-    let noun = if report.executions.is_some() { "execution" } else { "state" };
-    let count = text::pluralize(violation.count, noun);
-    let mut out = format!("✗ {} ({count})\n", violation.property);
-    for (index, line) in violation.witness.iter().enumerate() {
-        if violation.cycle == Some(index) {
-            out.push_str("    the following steps repeat forever:\n");
-        }
-        out.push_str(&format!("    {line}\n"));
-    }
-    if let Some(link) = &violation.link {
-        out.push_str(&format!("    view this run: {link}\n"));
-    }
-    out
+    report.unviolated.iter().try_for_each(|name| writeln!(out, "{glyph} {name}"))?;
+    report.conclusions.iter().try_for_each(|line| write!(out, "{}", wrapped(line, 0)))
 }
 
 /// The output of `--list`: each model's description, then its keys with their defaults.
-fn model_list() -> String {
-    let mut out = String::new();
+fn print_models(out: &mut dyn Write) -> io::Result<()> {
     for entry in MODELS {
-        out.push_str(&format!("{}\n{}", entry.name, wrapped(entry.about, 4)));
+        write!(out, "{}\n{}", entry.name, wrapped(entry.about, 4))?;
         let setting = |spec: &Spec| format!("    {}={}  ", spec.id, spec.text(spec.default));
         let indent = entry.specs.iter().map(|spec| setting(spec).len()).max().unwrap_or(0);
         for spec in entry.specs {
-            let help = wrapped(
-                &format!("{} ({})", spec.help, checked_models::allowed_values(spec)),
-                indent,
-            );
-            out.push_str(&format!("{:indent$}{}", setting(spec), help.trim_start()));
+            let help = format!("{} ({})", spec.help, checked_models::allowed_values(spec));
+            write!(out, "{:indent$}{}", setting(spec), wrapped(&help, indent).trim_start())?;
         }
     }
-    out
+    Ok(())
 }

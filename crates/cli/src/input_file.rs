@@ -9,6 +9,11 @@ use std::io::{self, Read};
 /// Maximum size of an input file, in bytes.
 pub const FILE_MAX: u64 = 256 << 20;
 
+/// Returns the name of an input in messages.
+pub fn name_of(file: &str) -> &str {
+    if file == "-" { "standard input" } else { file }
+}
+
 /// Reads a text file, or standard input if `file` is `-`. Error messages call the input `name`.
 ///
 /// # Errors

@@ -10,7 +10,7 @@ mod output;
 pub use output::SHOWN_MAX;
 
 use crate::ExitStatus;
-use crate::input_file::read_input;
+use crate::input_file::{name_of, read_input};
 use crate::interrupt::Interrupt;
 use crate::parsers::{self, duration};
 use crate::text::wrapped;
@@ -20,8 +20,7 @@ use consistency::history::transactions::IsolationLevel as Isolation;
 use consistency::import::{CheckOptions, EventOrder, Format, Interface, ModelName};
 use figure::VerdictStatus;
 use history_report::{ImportError, ImportedHistory, JsonReport, KnownVerdict};
-use machine::Progress;
-use machine::Time;
+use machine::{Progress, Time};
 use std::io::{self, BufWriter, Write};
 use std::ops::ControlFlow;
 use std::sync::mpsc::{self, RecvTimeoutError, SyncSender};
@@ -164,11 +163,6 @@ impl Args {
             budget: Budget { steps: u64::MAX, bytes: BYTES_MAX },
         }
     }
-
-    /// Returns the name of the input in messages.
-    fn name(&self) -> &str {
-        if self.file == "-" { "standard input" } else { &self.file }
-    }
 }
 
 /// The time limit and the stop signal of a check.
@@ -225,7 +219,7 @@ impl Write for Pipe {
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     history_report::check_initial_value(&args.options())
         .map_err(|error| anyhow!("--init: {error}"))?;
-    let text = read_input(&args.file, args.name())?;
+    let text = read_input(&args.file, name_of(&args.file))?;
     let interrupt = Interrupt::install()?;
     let deadline = Deadline { start: Instant::now(), budget: args.budget, interrupt };
     let (sender, messages) = mpsc::sync_channel(4);
@@ -256,7 +250,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
                         return print_unfinished(args, "time", reason, out);
                     };
                     writeln!(out, "  The check {} before it had the details.", deadline.reason())?;
-                    return Ok(exit_status(status));
+                    return Ok(status.into());
                 }
             }
             Err(RecvTimeoutError::Timeout) => {}
@@ -287,7 +281,7 @@ fn check(
         Err(_) => false,
     };
     _ = sender.send(Message::SearchEnded);
-    let name = args.name();
+    let name = name_of(&args.file);
     let history = match history {
         // The process is about to end, which frees the memory much faster.
         Ok(history) => std::mem::ManuallyDrop::new(history),
@@ -316,7 +310,7 @@ fn check(
             writeln!(out, "{} {}", lab::glyph(result.status()), result.label())?;
         }
         let stop_message = format!("The search {}.", deadline.reason());
-        write!(out, "{}", output::format_details(&result, &stop_message))?;
+        output::print_details(&result, &stop_message, &mut out)?;
         if witness_timed_out {
             let limit = args.witness_budget;
             writeln!(
@@ -325,15 +319,7 @@ fn check(
             )?;
         }
     }
-    Ok(exit_status(result.status()))
-}
-
-fn exit_status(status: VerdictStatus) -> ExitStatus {
-    match status {
-        VerdictStatus::Holds => ExitStatus::Holds,
-        VerdictStatus::Violated => ExitStatus::Violated,
-        VerdictStatus::Unknown => ExitStatus::Unknown,
-    }
+    Ok(result.status().into())
 }
 
 /// Prints the result of a check that reached `limit` ("time" or "memory") before it had anything

@@ -24,16 +24,11 @@ Examples:
   bivalent list
   bivalent list --json | jq -r '.[].id'";
 
-/// The catalogue as JSON.
-pub fn catalogue() -> serde_json::Result<String> {
-    let summaries: Vec<_> = ENTRIES.iter().map(|entry| DiagramSummary::of(entry)).collect();
-    serde_json::to_string(&summaries)
-}
-
 /// Lists the diagrams.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if args.json {
-        writeln!(out, "{}", catalogue()?)?;
+        let summaries: Vec<_> = ENTRIES.iter().map(|entry| DiagramSummary::of(entry)).collect();
+        writeln!(out, "{}", serde_json::to_string(&summaries)?)?;
         return Ok(ExitStatus::Holds);
     }
     for entry in ENTRIES {

@@ -42,6 +42,7 @@ mod text;
 use anyhow::{Result, bail};
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
+use figure::VerdictStatus;
 use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
 use std::{panic, thread};
@@ -57,6 +58,16 @@ enum ExitStatus {
     Unknown = 2,
     /// The arguments or the input are invalid.
     BadInput = 3,
+}
+
+impl From<VerdictStatus> for ExitStatus {
+    fn from(status: VerdictStatus) -> Self {
+        match status {
+            VerdictStatus::Holds => Self::Holds,
+            VerdictStatus::Violated => Self::Violated,
+            VerdictStatus::Unknown => Self::Unknown,
+        }
+    }
 }
 
 /// Simulate distributed systems, check histories and models, and render diagrams.
@@ -206,12 +217,8 @@ fn may_have_secrets() -> bool {
 fn command() -> clap::Command {
     let with_statuses = |command: clap::Command| {
         let notes = command.get_after_help().map_or_default(ToString::to_string);
-        command.after_help(format!("{notes}\n\n{}", exit_status_help()))
+        let statuses: String = STATUSES.lines().map(|line| format!("\n  {line}")).collect();
+        command.after_help(format!("{notes}\n\nExit status:{statuses}"))
     };
     with_statuses(Cli::command()).mut_subcommands(with_statuses)
-}
-
-fn exit_status_help() -> String {
-    let lines = STATUSES.lines().map(|line| format!("  {line}\n"));
-    format!("Exit status:\n{}", lines.collect::<String>().trim_end())
 }

@@ -6,7 +6,7 @@
 //! the load of the busiest node. [`NOTES`] defines load, capacity and latency.
 
 use crate::ExitStatus;
-use crate::input_file::read_input;
+use crate::input_file::{name_of, read_input};
 use crate::terminal::print_stderr;
 use crate::text::{Align, pluralize, table};
 use anyhow::{Result, anyhow, bail};
@@ -281,7 +281,7 @@ fn built_in_times(client: &str, nodes: &[String]) -> Result<Vec<Rtt>> {
 /// Returns the round-trip time from the client to each node in the table in `file`. Reports on
 /// standard error what was read, skipped and assumed.
 fn times_in_file(file: &str, client: &str, nodes: &[String]) -> Result<Vec<Rtt>> {
-    let name = if file == "-" { "standard input" } else { file };
+    let name = name_of(file);
     let error = |message: String| anyhow!("{name}: {message}");
     let note = |message: &str| print_stderr(&format!("note: {name}: {message}\n"));
     let table = RttTable::read(&read_input(file, name)?).map_err(error)?;

@@ -16,9 +16,7 @@ use figure::{Entry, Figure};
 use gif::Gif;
 use lab::slides::{Excerpt, Slides};
 use machine::Time;
-use options::{
-    PictureArgs, check_frame_pixels, check_pixels, rasterizer_for, warn_of_missing_characters,
-};
+use options::{PictureArgs, check_frame_pixels, check_pixels, warn_of_missing_characters};
 use params::Link;
 use site::files;
 use site::raster::Rasterizer;
@@ -110,7 +108,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     }
     policy.complete(&mut figure, view)?;
     let options = args.picture.print_options(view, link);
-    let mut rasterizer = rasterizer_for(locale.as_ref());
+    let mut rasterizer = Rasterizer::new(locale.as_ref().map(|it| it.tag.as_str()));
     let picture = localized(locale.as_ref(), || {
         if locale.is_some() || is_sketch {
             // The first figure has given its warnings in English. A run keeps the texts that it has
@@ -213,16 +211,11 @@ impl Args {
         } else if self.picture.has_only_width() {
             options.size.1 -= image::print_scene(figure, &options).spare_height.floor();
         }
-        options.make_room_for_panes(figure);
-        warn_of_excerpt(figure, &options);
-        warn_of_cut_labels(figure, &options);
-        match png_scale {
-            Some(scale) => {
-                let svg = checked_svg(figure, &options, scale)?;
-                rasterizer.png(&svg, scale, &replay_url)
-            }
-            None => Ok(rasterizer.svg_file(image::render_print(figure, &options))),
+        make_room(figure, &mut options);
+        for label in image::cut_labels(figure, &options) {
+            terminal::print_stderr(&format!("warning: {}\n", in_english(|| label.warning())));
         }
+        encode(figure, &options, png_scale, &replay_url, rasterizer)
     }
 
     /// Returns a GIF of the run from `--from` to `--at`.
@@ -251,12 +244,8 @@ impl Args {
         }
         let poster = lessons::opening_time(&figure);
         let excerpt = Excerpt { view: options.view, zoom: options.zoom, from, to, poster };
-        gif.encode(
-            Slides::of_run(figure, excerpt, &gif.format),
-            options.view,
-            rasterizer,
-            &replay_url,
-        )
+        let slides = Slides::of_run(figure, excerpt, &gif.format);
+        gif.encode(slides, options.view, rasterizer, &replay_url)
     }
 }
 
@@ -271,27 +260,29 @@ pub fn fit_height(figure: &mut Figure, options: &mut PrintOptions, png_scale: Op
     }
 }
 
-/// Warns on standard error if a sequence shows only a part of its run.
-pub fn warn_of_excerpt(figure: &mut Figure, options: &PrintOptions) {
+/// Makes room for a picture's panes. Warns on standard error if it shows only a part of a sequence.
+pub fn make_room(figure: &mut Figure, options: &mut PrintOptions) {
+    options.make_room_for_panes(figure);
     if let Some(excerpt) = image::excerpt(figure, options) {
-        let warning = in_english(|| excerpt.warning());
-        terminal::print_stderr(&format!("warning: {warning}\n"));
+        terminal::print_stderr(&format!("warning: {}\n", in_english(|| excerpt.warning())));
     }
 }
 
-/// Warns on standard error of each renamed label that the picture does not show in full.
-fn warn_of_cut_labels(figure: &mut Figure, options: &PrintOptions) {
-    for label in image::cut_labels(figure, options) {
-        let warning = in_english(|| label.warning());
-        terminal::print_stderr(&format!("warning: {warning}\n"));
-    }
-}
-
-/// Draws the SVG for a PNG. Fails if the PNG would be too large, which depends on the legend.
-pub fn checked_svg(figure: &mut Figure, options: &PrintOptions, scale: f32) -> Result<String> {
+/// Draws a PNG with `description` in its metadata if there is a `png_scale`, and otherwise an SVG.
+/// Fails if the PNG would be too large, which depends on the legend.
+pub fn encode(
+    figure: &mut Figure,
+    options: &PrintOptions,
+    png_scale: Option<f32>,
+    description: &str,
+    rasterizer: &mut Rasterizer,
+) -> Result<Vec<u8>> {
+    let Some(scale) = png_scale else {
+        return Ok(rasterizer.svg_file(image::render_print(figure, options)));
+    };
     let scene = image::print_scene(figure, options);
     check_pixels((scene.width, scene.height), scale)?;
-    Ok(image::render_print(figure, options))
+    rasterizer.png(&image::render_print(figure, options), scale, description)
 }
 
 fn parse_file_name(name: &str) -> Result<String> {

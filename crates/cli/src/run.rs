@@ -7,8 +7,7 @@ use crate::parsers::{self, RunLength};
 use crate::text::{self, Align, table, wrapped};
 use crate::{ExitStatus, open};
 use anyhow::{Result, anyhow, bail};
-use figure::Figure;
-use figure::{Clock, Headline, Metric, Report, TextAlternative, Verdict, VerdictStatus};
+use figure::{Clock, Figure, Headline, Metric, Report, TextAlternative, Verdict, VerdictStatus};
 use lab::narration::Transcript;
 use lab::{history, trace};
 use machine::Time;
@@ -147,11 +146,7 @@ fn exit_status(
         let selected = selected.ok_or_else(|| {
             anyhow!("this run has no verdict {id:?}{}", text::suggestion(id, ids()))
         })?;
-        return Ok(match selected.status {
-            VerdictStatus::Holds => ExitStatus::Holds,
-            VerdictStatus::Violated => ExitStatus::Violated,
-            VerdictStatus::Unknown => ExitStatus::Unknown,
-        });
+        return Ok(selected.status.into());
     }
     // A property that the configuration does not promise has no effect on the exit status.
     let is_promised_and =

@@ -26,7 +26,7 @@ Example:
 
 /// Prints the link, even if an expectation is false, so that the author can look at the run.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
-    let name = if args.file == "-" { "standard input" } else { &args.file };
+    let name = input_file::name_of(&args.file);
     let text = input_file::read_at_most(&args.file, name, scenario::BYTES_MAX as u64)?;
     let warn = |warnings: &[ScenarioWarning]| {
         for warning in warnings {

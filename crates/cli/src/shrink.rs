@@ -40,14 +40,10 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     policy.check(&mut policy.open(&args.link)?.0, || false)?;
     let (mut shrinker, _) = Shrinker::new(&args.link, args.verdict.as_deref())?;
     let interrupt = Interrupt::install()?;
-    let is_finished = loop {
-        if interrupt.is_requested() {
-            break false;
-        }
-        if !shrinker.work() {
-            break true;
-        }
-    };
+    let mut is_finished = false;
+    while !is_finished && !interrupt.is_requested() {
+        is_finished = !shrinker.work();
+    }
     writeln!(out, "{}", shrinker.link())?;
     terminal::print_stderr(&format!("{}\n", shrinker.summary()));
     Ok(if is_finished { ExitStatus::Holds } else { ExitStatus::Unknown })

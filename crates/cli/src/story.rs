@@ -10,7 +10,6 @@ mod link;
 mod messages;
 mod render;
 
-use crate::render::options::built_in;
 use crate::{ExitStatus, input_file, terminal, text};
 use anyhow::{Context, Result, anyhow, bail};
 use catalogue::ENTRIES;
@@ -186,7 +185,7 @@ fn one_line(text: &str) -> String {
 
 impl StoryFile {
     fn name(&self) -> &str {
-        if self.file == "-" { "standard input" } else { &self.file }
+        input_file::name_of(&self.file)
     }
 
     /// Returns the selected stories with their translations.
@@ -203,7 +202,7 @@ impl StoryFile {
             };
             let text = file.as_ref().map(read).transpose()?;
             let po = file.as_deref().zip(text.as_deref());
-            let locale = Locale::new(story.language.as_deref(), po, built_in);
+            let locale = Locale::new(story.language.as_deref(), po);
             story.locale = Some(locale.map_err(|message| anyhow!(message))?);
         }
         Ok(stories)

@@ -88,7 +88,7 @@ Examples:
 
 /// Runs the sweep, or one shard of it, and prints the result.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
-    if args.shard.is_some() && !args.output.is_default() {
+    if args.shard.is_some() && args.output != OutputArgs::default() {
         bail!(
             "--shard cannot be combined with --readout, --worst, --csv or --json; pass those \
              options to `bivalent merge`"
@@ -106,7 +106,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         }
     }
     if let Some(key) = &args.curve {
-        return curve::run(&mut figure, &policy, key, args.output.curve_format(), out);
+        return curve::run(&mut figure, &policy, key, &args.output, out);
     }
     // clap requires `--seeds` unless there is a `--curve`.
     let seeds = args.seeds.clone().unwrap_or_default();

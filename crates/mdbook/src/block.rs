@@ -146,13 +146,14 @@ impl Block {
         block.check_pair()?;
         let has_story = block.option("story").is_some() || !block.steps.is_empty();
         if let Some(opening) = block.switch("opening").filter(|_| has_story) {
-            let message = "opening cannot be combined with a story, which has its own run";
-            return Err(BlockError::new(opening.line, message));
+            return Err(
+                opening.error("opening cannot be combined with a story, which has its own run")
+            );
         }
         match block.option("story") {
             Some(story) if !block.link.is_empty() || !block.steps.is_empty() => {
                 let message = "a story file has its own link and steps; remove them from the block";
-                Err(BlockError::new(story.line, message))
+                Err(story.error(message))
             }
             None if block.link.is_empty() => {
                 let message = "a bivalent block must begin with a link, such as cap?n=5&seed=7, \
@@ -183,14 +184,22 @@ impl Block {
         self.switch("bare").is_none() || self.value("caption").or(self.value("legend")).is_some()
     }
 
+    /// Returns true for a small figure, which has only the controls that its options name.
+    pub fn is_small(&self) -> bool {
+        let parts = ["view", "verdicts", "params", "actions", "transport"];
+        self.switch("bare").is_some() || parts.iter().any(|key| self.option(key).is_some())
+    }
+
+    /// Returns the diagram that the link names.
+    pub fn entry(&self) -> Option<&'static Entry> {
+        let diagram = Link::parse(&self.link).0.diagram;
+        ENTRIES.iter().copied().find(|entry| entry.id == diagram)
+    }
+
     /// Returns true if the figure has controls that change its run.
     pub fn has_controls(&self) -> bool {
         let lists_any = |key| self.option(key).is_some_and(|option| option.ids().next().is_some());
-        // A small figure has only the controls that its options name.
-        let parts = ["view", "verdicts", "params", "actions", "transport"];
-        let is_small =
-            self.switch("bare").is_some() || parts.iter().any(|key| self.option(key).is_some());
-        !is_small
+        !self.is_small()
             || self.switch("controls").is_some()
             || lists_any("params")
             || lists_any("actions")
@@ -235,18 +244,12 @@ impl Block {
     fn check_pair(&self) -> Result<(), BlockError> {
         for (key, needed) in [("observer", "against"), ("titles", "observer")] {
             if let (Some(option), None) = (self.option(key), self.option(needed)) {
-                return Err(BlockError::new(
-                    option.line,
-                    format!("{key} needs the option {needed}"),
-                ));
+                return Err(option.error(format!("{key} needs the option {needed}")));
             }
         }
         match (self.option("observer"), self.option("view")) {
             (Some(_), Some(view)) if view.value != pair_view(Some(&view.value)) => {
-                Err(BlockError::new(
-                    view.line,
-                    "observer needs the view sketch or sequence; remove view",
-                ))
+                Err(view.error("observer needs the view sketch or sequence; remove view"))
             }
             _ => Ok(()),
         }
@@ -311,7 +314,7 @@ impl Block {
         };
         let known_keys = known_keys();
         let Some(&key) = known_keys.iter().find(|known| **known == key) else {
-            return Err(mistakes::unknown_option(text, &known_keys, &self.link));
+            return Err(mistakes::unknown_option(text, &known_keys, self));
         };
         let is_repeatable = key == "expect";
         if !is_repeatable && self.option(key).is_some() {
@@ -323,6 +326,11 @@ impl Block {
 }
 
 impl BlockOption {
+    /// Returns an error at the option's line.
+    pub fn error(&self, message: impl Into<String>) -> BlockError {
+        BlockError::new(self.line, message)
+    }
+
     /// Returns the ids in a value that is a list. The value `none` is an empty list.
     pub fn ids(&self) -> impl Iterator<Item = &str> {
         self.value.split([',', ' ']).filter(|id| !["", "none"].contains(id))

@@ -34,7 +34,7 @@ pub fn hidden(block: &Block, figure: &Figure, second: Option<&Figure>) -> Vec<Bl
         let message = format!(
             "params: {word} has no control, because it does not apply to a run with {settings}"
         );
-        Some(BlockError::new(option.line, message))
+        Some(option.error(message))
     };
     option.ids().filter_map(warning).collect()
 }

@@ -6,7 +6,6 @@
 use crate::block::{Block, BlockOption};
 use crate::error::BlockError;
 use crate::markdown::{self, Edit, edited};
-use crate::markup::Embedding;
 use crate::output::OutputTarget;
 use crate::pictures::Pictures;
 use crate::reference::ReferenceWriter;
@@ -51,7 +50,9 @@ pub fn expand_in(
         labels: BTreeSet::new(),
         figures: Vec::new(),
     };
-    localized(language::of_book(language).as_ref(), || {
+    // Only a PO file can be invalid.
+    let locale = language.and_then(|tag| Locale::new(Some(tag), None).ok());
+    localized(locale.as_ref(), || {
         let mut edits = expand_blocks(chapter, &mut writer)?;
         writer.words.bind(&writer.figures, book)?;
         edits.extend(writer.words.edits(book.html));
@@ -109,11 +110,11 @@ impl Writer<'_> {
             && !self.labels.insert(label.value.clone())
         {
             let message = format!("another figure in this chapter has the label {}", label.value);
-            return Err(BlockError::new(label.line, message));
+            return Err(label.error(message));
         }
         if let Some(against) = block.option("against").filter(|_| !block.steps.is_empty()) {
             let message = "against cannot be combined with steps; give a step data-src instead";
-            return Err(BlockError::new(against.line, message));
+            return Err(against.error(message));
         }
         let locale = language::load(&mut block, story.as_ref(), self.language, self.book.folder)?;
         let written = localized(locale.as_ref(), || {
@@ -143,25 +144,16 @@ impl Writer<'_> {
             // The caption of a step may have linked words too.
             return Ok(edited(&printed, Words::find(&printed, self.book).edits(self.book.html)));
         }
-        if self.book.page.is_some() {
-            return Ok(markup::element(block, &pictures, translation, Embedding::InHostPage));
-        }
-        let Some(site) = self.book.site else {
+        let mut script = String::new();
+        if self.book.page.is_none() {
             let message = "book.toml does not set the URL of the Bivalent site; add base = \
                            \"https://...\" under [preprocessor.bivalent]";
-            return Err(BlockError::new(line, message));
-        };
-        let script = if std::mem::take(&mut self.needs_script) {
-            markup::script(site)
-        } else {
-            String::new()
-        };
-        Ok(markup::element(
-            block,
-            &pictures,
-            translation,
-            Embedding::Standalone { script: &script },
-        ))
+            let site = self.book.site.ok_or_else(|| BlockError::new(line, message))?;
+            if std::mem::take(&mut self.needs_script) {
+                script = markup::script(site);
+            }
+        }
+        Ok(markup::element(block, &pictures, translation, &script, self.book))
     }
 }
 

@@ -1,23 +1,12 @@
 //! The language of a block's images, printed labels and live figure.
 
-use crate::block::{Block, BlockOption};
+use crate::block::Block;
 use crate::error::BlockError;
 use crate::story::read_text;
 use content::languages;
 use content::story::Story;
 use content::story::locale::Locale;
-use po_files::Translation;
 use std::path::Path;
-
-fn built_in(tag: &str) -> Option<Translation> {
-    languages::find(tag).map(languages::Language::whole)
-}
-
-/// Returns the language of a book, unless the book names none.
-pub fn of_book(book_language: Option<&str>) -> Option<Locale> {
-    // Only a PO file can be invalid.
-    Locale::new(Some(book_language?), None, built_in).ok()
-}
 
 /// Returns the language of a block, unless it is the book's. Also gives the block the option
 /// `language`, for the element. The block's own option comes first, then its story's language, and
@@ -38,18 +27,14 @@ pub fn load(
     let messages = messages.filter(|_| of_story.is_none() || of_story == tag);
     let locale = match (messages.zip(block.value("story")), &block.translation) {
         (Some((messages, story_name)), _) => Some(read_po(tag, messages, story_name, folder)),
-        (None, Some(json)) => Some(Locale::from_json(tag, json, built_in)),
+        (None, Some(json)) => Some(Locale::from_json(tag, json)),
         _ if tag.is_none() || tag == book_language => None,
-        _ => Some(Locale::new(tag, None, built_in)),
+        _ => Some(Locale::new(tag, None)),
     };
     let locale = locale.transpose().map_err(|message| BlockError::new(block.line, message))?;
     let chosen = locale.as_ref().map(|locale| locale.tag.as_str()).or(book_language);
-    if let Some(tag) = chosen.filter(|_| block.option("language").is_none()) {
-        block.options.push(BlockOption {
-            line: block.line,
-            key: "language",
-            value: tag.to_owned(),
-        });
+    if let Some(tag) = chosen {
+        block.set_default("language", tag);
     }
     Ok(locale)
 }
@@ -70,5 +55,5 @@ fn read_po(
 ) -> Result<Locale, String> {
     let story_file = story_name.split('#').next().unwrap_or_default();
     let file = Path::new(story_file).with_file_name(messages).display().to_string();
-    Locale::new(tag, Some((&file, &read_text(&file, folder)?)), built_in)
+    Locale::new(tag, Some((&file, &read_text(&file, folder)?)))
 }

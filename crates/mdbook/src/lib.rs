@@ -20,7 +20,8 @@ mod caption;
 mod claim;
 mod comparison;
 mod controls;
-mod ending;
+#[cfg(test)]
+mod ending_tests;
 mod error;
 mod expansion;
 mod language;
@@ -45,7 +46,6 @@ mod word_address;
 mod words;
 
 pub use block::{BOOK_SWITCHES, KEEP_TIMES};
-pub use ending::unclaimed_endings;
 pub use error::BlockError;
 pub use expansion::{expand, expand_in};
 pub use output::{HostPage, OutputTarget, Site};

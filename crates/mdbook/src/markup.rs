@@ -5,7 +5,7 @@
 
 use crate::block::Block;
 use crate::language;
-use crate::output::Site;
+use crate::output::{OutputTarget, Site};
 use crate::pictures::{Image, Picture, Pictures};
 use crate::reference::ReferenceWriter;
 use crate::steps::BlockStep;
@@ -44,35 +44,26 @@ fn script_tag(site: Site<'_>) -> String {
     format!("<script type=\"module\">{loader}load({base}, \"{root}\")</script>")
 }
 
-/// The kind of page that a live figure is written for.
-#[derive(Clone, Copy)]
-pub enum Embedding<'a> {
-    /// Any page. Images are data URLs, and `script` precedes the element.
-    Standalone { script: &'a str },
-    /// A [`HostPage`](crate::HostPage). Images are files, which load when they come into view.
-    InHostPage,
-}
-
 /// Returns the live figure. It is one line, so that it can appear in a list or a quotation.
+/// `script` precedes the element.
 pub fn element(
     block: &Block,
     pictures: &Pictures,
     translation: Option<&Translation>,
-    embedding: Embedding<'_>,
+    script: &str,
+    book: OutputTarget<'_>,
 ) -> String {
     let id = block.value("label").map_or_default(|label| format!(" id=\"{label}\""));
     // A story's poster is its first step, because the run's own image might give an answer away.
     let posters = if pictures.steps.is_empty() { &pictures.runs[..] } else { &pictures.steps[..1] };
     let poster_images = |attributes: &str| -> String {
         let alt = block.value("alt");
-        posters
-            .iter()
-            .map(|it| image(attributes, it, alt.unwrap_or(&it.description), embedding))
-            .collect()
+        let poster = |it: &Picture| image(attributes, it, alt.unwrap_or(&it.description), book);
+        posters.iter().map(poster).collect()
     };
-    let (script, poster_html) = match embedding {
-        Embedding::Standalone { script } => (script, poster_images(" slot=\"poster\"")),
-        Embedding::InHostPage => ("", format!("<div slot=\"poster\">{}</div>", poster_images(""))),
+    let poster_html = match book.page {
+        None => poster_images(" slot=\"poster\""),
+        Some(_) => format!("<div slot=\"poster\">{}</div>", poster_images("")),
     };
     let mut html = format!("<div{id}>{script}<bivalent-figure src=\"{}\"", escaped(&block.link));
     for option in block.attributes() {
@@ -87,7 +78,10 @@ pub fn element(
         _ = write!(html, "<div slot=\"instruction\" hidden>{}</div>", escaped(text));
     }
     if !block.steps.is_empty() {
-        let item = |(index, step)| list_item(step, pictures.steps.get(index), embedding);
+        let picture = |it: &Picture| image("", it, &it.description, book);
+        let item = |(index, step): (usize, &BlockStep)| {
+            step.html(&pictures.steps.get(index).map_or_default(picture))
+        };
         let items: String = block.steps.iter().enumerate().map(item).collect();
         _ = write!(html, "{}{items}</ol>", list_start(translation));
     }
@@ -96,15 +90,16 @@ pub fn element(
 
 /// Returns an `<img>`, or a `<picture>` if there are two widths. Each of the extra `attributes`
 /// starts with a space.
-fn image(attributes: &str, picture: &Picture, alt: &str, embedding: Embedding<'_>) -> String {
+fn image(attributes: &str, picture: &Picture, alt: &str, book: OutputTarget<'_>) -> String {
     let size = |Image { size: (width, height), .. }: &Image| {
         format!(" width=\"{width}\" height=\"{height}\"")
     };
-    let layout = match embedding {
-        Embedding::InHostPage => format!(" loading=\"lazy\"{}", size(&picture.image)),
-        Embedding::Standalone { .. } if picture.narrow.is_none() => String::new(),
+    let layout = match book.page {
+        // The images of a host page are files, which load when they come into view.
+        Some(_) => format!(" loading=\"lazy\"{}", size(&picture.image)),
+        None if picture.narrow.is_none() => String::new(),
         // The element's styles do not reach inside a `<picture>`.
-        Embedding::Standalone { .. } => {
+        None => {
             let style = "display:block;margin:auto;max-width:100%;object-fit:contain";
             size(&picture.image) + &attribute("style", style)
         }
@@ -113,11 +108,6 @@ fn image(attributes: &str, picture: &Picture, alt: &str, embedding: Embedding<'_
     let Some(narrow) = &picture.narrow else { return format!("<img{attributes}{rest}>") };
     let source = format!("media=\"{NARROW_SCREEN}\"{} srcset=\"{}\"", size(narrow), narrow.url);
     format!("<picture{attributes}><source {source}><img{rest}></picture>")
-}
-
-fn list_item(step: &BlockStep, picture: Option<&Picture>, embedding: Embedding<'_>) -> String {
-    let image = picture.map(|it| image("", it, &it.description, embedding));
-    step.html(&image.unwrap_or_default())
 }
 
 /// Returns the Markdown for a format without scripts. `base` is the site's URL, and `answers`

@@ -1,6 +1,6 @@
 //! The messages about a line or an id that an author has guessed. Each says what to write instead.
 
-use catalogue::ENTRIES;
+use crate::block::Block;
 use figure::Entry;
 use params::Link;
 
@@ -29,17 +29,15 @@ pub fn check_first_line(line: &str) -> Result<(), String> {
     ))
 }
 
-/// Returns the message about a line that is no option of the block with this `link`.
-pub fn unknown_option(line: &str, options: &[&str], link: &str) -> String {
+/// Returns the message about a line that is no option of a block.
+pub fn unknown_option(line: &str, options: &[&str], block: &Block) -> String {
     let (key, value) = split(line);
     if options.contains(&key) {
         return format!("an option has = between its key and its value; write {key} = \"{value}\"");
     }
-    let diagram = Link::parse(link).0.diagram;
-    let entry = ENTRIES.iter().find(|entry| entry.id == diagram);
-    let setting = entry.and_then(|entry| entry.controls_named(key).first().map(|spec| spec.id));
+    let setting = block.entry().and_then(|it| it.controls_named(key).first().map(|spec| spec.id));
     if let Some(id) = setting.or(Link::is_common_key(key).then_some(key)) {
-        let separator = if link.contains('?') { '&' } else { '?' };
+        let separator = if block.link.contains('?') { '&' } else { '?' };
         return format!(
             "unknown option {key:?}; a setting belongs in the link on the first line, so add \
              {separator}{id}={value} to it"

@@ -6,7 +6,7 @@ use std::cell::{Cell, RefCell};
 use std::path::Path;
 
 /// The output target of a book: its format, and the site that its figures refer to.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub struct OutputTarget<'a> {
     /// True for HTML, which gets live figures. Every other format gets static images.
     pub html: bool,

@@ -11,14 +11,14 @@ use crate::run::{Run, Runs};
 use crate::story;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use catalogue::ENTRIES;
 use content::story::locale::{in_english, is_translating};
-use content::story::{ReachedStep, Story, print};
+use content::story::{ReachedStep, Story};
 use figure::Figure;
 use figure::image::{self, CutLabel, Excerpt, PrintOptions};
 use i18n::translate;
 use params::Link;
 use po_files::east_asian::with_fonts;
+use scene::metrics::without_line_breaks;
 use svg::Coloring;
 
 /// The size of the image that an HTML page shows until the figure is live, in CSS pixels.
@@ -105,7 +105,7 @@ impl Picture {
                 fingerprint: figure.permalink(false).fingerprint,
                 ..figure.shortened(link)
             },
-            description: print::unmarked(&figure::alt_text(figure, options.view, true)),
+            description: without_line_breaks(&figure::alt_text(figure, options.view, true)),
         }
     }
 
@@ -127,17 +127,35 @@ impl Picture {
         let options = PrintOptions { view, has_title, ..style.clone() };
         Ok(Self::of(&mut run.figure, &options, link, book, block))
     }
+
+    /// Draws the image of a story's step.
+    fn of_step(
+        ReachedStep { number, step, figure, view, .. }: ReachedStep<'_>,
+        block: &Block,
+        style: &PrintOptions,
+        book: OutputTarget<'_>,
+    ) -> Self {
+        let mut link = figure.opened().clone();
+        (link.moment, link.view) = (Some(step.at.as_us()), step.view.clone());
+        let options = PrintOptions { view, has_title: false, ..style.clone() };
+        // The element looks for an `<img>` in each step.
+        let mut picture = Self { narrow: None, ..Self::of(figure, &options, link, book, block) };
+        let written = &block.steps[number - 1];
+        if let Some(alt) = written.alt.as_ref().or(written.step.alt.as_ref()) {
+            picture.description.clone_from(alt);
+        } else if written.step.question.is_some() {
+            picture.description = without_line_breaks(&figure::alt_text(figure, view, false));
+        }
+        picture
+    }
 }
 
 /// Returns the ids of the parameters that have a control in a block's live figure.
 /// `controlsOf` in `web/js/element/attributes.js` follows the same rule.
 fn shown_controls(block: &Block, entry: &figure::Entry) -> Vec<&'static str> {
-    let parts = ["view", "verdicts", "transport", "actions"];
-    let is_small =
-        block.switch("bare").is_some() || parts.iter().any(|key| block.option(key).is_some());
     match block.param_keys(entry) {
         Some(keys) => keys,
-        None if is_small => Vec::new(),
+        None if block.is_small() => Vec::new(),
         None => entry.controls.to_vec(),
     }
 }
@@ -162,15 +180,11 @@ impl Pictures {
         story: Option<&Story>,
         book: OutputTarget<'_>,
     ) -> Result<Self, BlockError> {
-        let diagram = Link::parse(&block.link).0.diagram;
-        if let Some(entry) = ENTRIES.iter().find(|entry| entry.id == diagram)
+        let title = |entry: &figure::Entry| without_line_breaks(translate(entry.title));
+        if let Some(entry) = block.entry()
             && book.page.is_some_and(|page| !page.wants_images(entry.id))
         {
-            return Ok(Self {
-                title: print::unmarked(translate(entry.title)),
-                runs: Vec::new(),
-                steps: Vec::new(),
-            });
+            return Ok(Self { title: title(entry), runs: Vec::new(), steps: Vec::new() });
         }
         let mut style = PrintOptions::for_view(figure::MAIN_VIEW, &block.link);
         if book.html {
@@ -192,28 +206,10 @@ impl Pictures {
         let runs = runs.into_shown(block)?.into_iter().map(draw).collect::<Result<_, _>>()?;
         let mut steps = Vec::new();
         if let Some(story) = story {
-            story::play(
-                story,
-                block,
-                book,
-                |ReachedStep { number, step, figure, view, .. }| {
-                    let mut link = figure.opened().clone();
-                    (link.moment, link.view) = (Some(step.at.as_us()), step.view.clone());
-                    let options = PrintOptions { view, has_title: false, ..style.clone() };
-                    let mut picture = Picture::of(figure, &options, link, book, block);
-                    // The element looks for an `<img>` in each step.
-                    picture.narrow = None;
-                    let written = &block.steps[number - 1];
-                    if let Some(alt) = written.alt.as_ref().or(written.step.alt.as_ref()) {
-                        picture.description.clone_from(alt);
-                    } else if written.step.question.is_some() {
-                        picture.description =
-                            print::unmarked(&figure::alt_text(figure, view, false));
-                    }
-                    steps.push(picture);
-                },
-            )?;
+            story::play(story, block, book, |it| {
+                steps.push(Picture::of_step(it, block, &style, book))
+            })?;
         }
-        Ok(Self { title: print::unmarked(translate(entry.title)), runs, steps })
+        Ok(Self { title: title(entry), runs, steps })
     }
 }

@@ -4,7 +4,7 @@
 
 use crate::site_copy::{Demand, SiteCopy};
 use crate::{BOOK_SWITCHES, BlockError, KEEP_TIMES, OutputTarget, Site, SourceMap, expand_in};
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, anyhow, bail};
 use clap::Subcommand;
 use content::languages;
 use mdbook_preprocessor::book::Book;
@@ -107,20 +107,19 @@ impl Settings {
         if site_links && base.is_none() {
             bail!("book.toml: site-links needs base under [preprocessor.bivalent]");
         }
-        let copy_from = context.config.get::<String>("preprocessor.bivalent.copy-from");
-        let copy_from = copy_from.context("book.toml: invalid copy-from")?;
+        let text = |key| {
+            let value = context.config.get::<String>(&format!("preprocessor.bivalent.{key}"));
+            value.with_context(|| format!("book.toml: invalid {key}"))
+        };
+        let copy_from = text("copy-from")?;
         if copy_from.is_some() && base.is_none() {
             bail!("book.toml: copy-from needs base under [preprocessor.bivalent]");
         }
         if copy_from.is_some() && site_links {
             bail!("book.toml: copy-from copies no pages, so it cannot be combined with site-links");
         }
-        let language = context.config.get::<String>("preprocessor.bivalent.language");
-        let language = language.context("book.toml: invalid language")?;
-        let language = match language.as_deref().map(po_files::tag::parse).transpose() {
-            Ok(language) => language,
-            Err(message) => bail!("book.toml: invalid language: {message}"),
-        };
+        let language = text("language")?.as_deref().map(po_files::tag::parse).transpose();
+        let language = language.map_err(|it| anyhow!("book.toml: invalid language: {it}"))?;
         Ok(Self {
             base,
             copy_from,

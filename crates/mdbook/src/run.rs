@@ -31,7 +31,7 @@ impl Runs {
         let second = block.option("against").map(|against| {
             link_from_address(&second_link(&first.figure.opened().to_string(), &against.value))
                 .and_then(|link| first.comparison_run(&link, &against.value, block))
-                .map_err(|message| BlockError::new(against.line, format!("against: {message}")))
+                .map_err(|message| against.error(format!("against: {message}")))
         });
         Ok(Self { second: second.transpose()?, first })
     }
@@ -49,8 +49,7 @@ impl Runs {
                 let titles = block.value("titles").unwrap_or_default();
                 first.figure.pair_with(second.figure, &observer.value, titles);
                 image::run_to_end(&mut first.figure);
-                let error = |reason| BlockError::new(observer.line, format!("observer: {reason}"));
-                first.figure.sheet().map_err(error)?;
+                first.figure.sheet().map_err(|it| observer.error(format!("observer: {it}")))?;
                 Ok(vec![first])
             }
             (Self { first, second }, _) => Ok([first].into_iter().chain(second).collect()),
@@ -90,9 +89,8 @@ impl Runs {
         }
         let mut variants = BTreeMap::new();
         for option in &block.options {
-            let at_line = |message| BlockError::new(option.line, message);
             if option.key == "expect" {
-                let in_claim = |message| at_line(format!("expect: {message}"));
+                let in_claim = |message| option.error(format!("expect: {message}"));
                 let claim = Claim::parse(&option.value).map_err(in_claim)?;
                 let checked = self.check_claim(&claim, block, &mut variants);
                 if let Some(runs) = variants.get(claim.overrides) {
@@ -106,9 +104,9 @@ impl Runs {
                     book.warn([error])?;
                 }
             } else if option.key == "ranges" {
-                self.check_ranges(block).map_err(at_line)?;
+                self.check_ranges(block).map_err(|message| option.error(message))?;
             } else if let Err(message) = self.first.check_option_ids(option) {
-                book.warn([at_line(message)])?;
+                book.warn([option.error(message)])?;
             }
         }
         Ok(())

@@ -20,7 +20,7 @@ pub fn compile(block: &mut Block, first_line: usize) -> Result<(), BlockError> {
     if let Some(option) = block.switch("opening").or(block.option("story")) {
         let message =
             format!("{} cannot be combined with a scenario, which has its own run", option.key);
-        return Err(BlockError::new(option.line, message));
+        return Err(option.error(message));
     }
     let at = |line: usize, message| BlockError::new(first_line + line.saturating_sub(1), message);
     let compiled = in_english(|| scenario::compile(text, catalogue::ENTRIES));

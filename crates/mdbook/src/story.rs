@@ -1,7 +1,7 @@
 //! The story of a block: a sequence of captioned moments, called steps. It comes from a story file
 //! or from the block's own list of steps.
 
-use crate::block::{Block, BlockOption, link_from_address};
+use crate::block::{Block, link_from_address};
 use crate::error::BlockError;
 use crate::output::OutputTarget;
 use crate::steps::BlockStep;
@@ -20,11 +20,10 @@ use std::path::Path;
 /// # Errors
 /// Fails if the file cannot be read, or if the story is malformed.
 pub fn load(block: &mut Block, folder: Option<&Path>) -> Result<Option<Story>, BlockError> {
-    let mut story = match block.option("story") {
-        Some(BlockOption { line, value, .. }) => {
-            let line = *line;
-            let story = read(value, folder).map_err(|message| BlockError::new(line, message))?;
-            copy_into_block(block, &story, line)?;
+    let mut story = match block.option("story").cloned() {
+        Some(file) => {
+            let story = read(&file.value, folder).map_err(|message| file.error(message))?;
+            copy_into_block(block, &story, file.line)?;
             story
         }
         None if block.steps.is_empty() => return Ok(None),
@@ -32,9 +31,7 @@ pub fn load(block: &mut Block, folder: Option<&Path>) -> Result<Option<Story>, B
     };
     story.names = block.names();
     // As in the live figure, a step without a view has the block's view.
-    let (link, _) = Link::parse(&block.link);
-    let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram);
-    let view = entry.and_then(|entry| block.view(&entry.open(&link)));
+    let view = block.entry().and_then(|it| block.view(&it.open(&Link::parse(&block.link).0)));
     for step in story.steps.iter_mut().filter(|step| step.view.is_none()) {
         step.view.clone_from(&view);
     }
@@ -53,7 +50,7 @@ pub fn play(
     visit: impl FnMut(ReachedStep<'_>),
 ) -> Result<(), BlockError> {
     let located = |problem: &Problem| match block.option("story") {
-        Some(file) => BlockError::new(file.line, in_file(&file.value, problem)),
+        Some(file) => file.error(in_file(&file.value, problem)),
         None => {
             let index = story.step_index_at(problem.line);
             let line = block.steps.get(index).map_or(block.line, |step| step.line);
@@ -130,8 +127,8 @@ fn copy_into_block(block: &mut Block, story: &Story, line: usize) -> Result<(), 
         ("params", params.unwrap_or_default()),
     ];
     for (key, value) in options {
-        if block.option(key).is_none() && !value.is_empty() {
-            block.options.push(BlockOption { line, key, value: value.to_owned() });
+        if !value.is_empty() {
+            block.set_default(key, value);
         }
     }
     Ok(())
@@ -153,12 +150,10 @@ fn from_steps(block: &Block) -> Result<Story, BlockError> {
         format!("version = 2\n[[examples]]\ntitle = ''\nlink = {}\nsteps = [\n", json!(block.link));
     let file = format!("{header}{}]", block.steps.iter().map(table).collect::<String>());
     let first_step_line = header.lines().count() + 1;
-    story::parse(&file).map(|mut stories| stories.remove(0)).map_err(
-        |Problem { line, message, .. }| {
-            // Map the line of the generated file back to the step's line in the chapter.
-            let index = line.checked_sub(first_step_line);
-            let step = index.and_then(|index| block.steps.get(index));
-            BlockError::new(step.map_or(block.line, |step| step.line), message)
-        },
-    )
+    let mut stories = story::parse(&file).map_err(|Problem { line, message, .. }| {
+        // Map the line of the generated file back to the step's line in the chapter.
+        let step = line.checked_sub(first_step_line).and_then(|index| block.steps.get(index));
+        BlockError::new(step.map_or(block.line, |step| step.line), message)
+    })?;
+    Ok(stories.remove(0))
 }

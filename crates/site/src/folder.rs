@@ -32,8 +32,7 @@ impl Folder for &Path {
     }
 
     fn read(&self, path: &str) -> Result<Vec<u8>> {
-        let file = self.join(path);
-        fs::read(&file).with_context(|| file.display().to_string())
+        files::read(&self.join(path))
     }
 
     fn has_folder(&self, path: &str) -> bool {

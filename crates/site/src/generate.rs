@@ -24,6 +24,7 @@ use content::story::Story;
 use content::tours;
 use figure::{Entry, Figure, image};
 use params::Link;
+use scene::metrics::without_line_breaks;
 use scene::tokens;
 use std::path::Path;
 
@@ -88,8 +89,7 @@ pub fn update_lists(dir: &Path) -> Result<()> {
 /// # Errors
 /// Fails if a page is invalid, or if a file cannot be read or written.
 pub fn build_quick_pages(folder: &dyn Folder, language: Option<&'static Language>) -> Result<()> {
-    let site = Site::new(None, Assets::placeholder(), language)?;
-    let builder = Builder { folder, images: Selection::Nothing, warn: &|_| {}, site };
+    let builder = Builder::quick(folder, language)?;
     if let Some(language) = language {
         return builder.write_translation(language);
     }
@@ -108,8 +108,7 @@ pub fn build_quick_posters(folder: &dyn Folder, language: Option<&'static Langua
     if let Some(language) = language {
         i18n::set_process_catalogue(language.whole().catalogue());
     }
-    let site = Site::new(None, Assets::placeholder(), language)?;
-    let builder = Builder { folder, images: Selection::Nothing, warn: &|_| {}, site };
+    let builder = Builder::quick(folder, language)?;
     ENTRIES.iter().try_for_each(|entry| {
         let mut figure = main_run(entry, lessons::of(entry.id).first_example());
         builder.write_posters(entry, Some(&mut figure))
@@ -132,22 +131,41 @@ impl<'a> Builder<'a> {
         Ok(Self { folder: dir, images, warn, site: Site::new(base, Assets::find(dir)?, language)? })
     }
 
+    fn quick(folder: &'a dyn Folder, language: Option<&'static Language>) -> Result<Self> {
+        let site = Site::new(None, Assets::placeholder(), language)?;
+        Ok(Self { folder, images: Selection::Nothing, warn: &|_| {}, site })
+    }
+
     /// Writes the English pages, with their images and data files.
     fn write_english(&self) -> Result<()> {
         self.write_public_asset("tokens.css", &tokens::css())?;
-        self.write_public_asset("glossary.json", &serde_json::to_string(reference::terms())?)?;
         self.write_public_asset("search.json", &serde_json::to_string(&search::index())?)?;
-        let chapter = serde_json::to_string(&search::chapter_text())?;
-        self.write(&self.site.assets.path(search::CHAPTER_FILE), chapter)?;
         in_parallel(ENTRIES, |entry| self.write_diagram(entry))?;
-        self.write_example_images()?;
         self.write_tour_images()?;
-        self.write_incidents()?;
-        self.write_other_pages()?;
-        self.write_databases()?;
-        self.write_chapter()?;
+        self.write_translatable_pages()?;
+        self.write_english_only_pages()?;
         let tags: Vec<_> = LANGUAGES.iter().map(|language| language.tag).collect();
-        self.write(&self.site.assets.path("languages.json"), serde_json::to_string(&tags)?)
+        self.write_asset("languages.json", serde_json::to_string(&tags)?)
+    }
+
+    /// Writes the files that each language has, other than those of the diagrams' own pages.
+    fn write_translatable_pages(&self) -> Result<()> {
+        let site = &self.site;
+        let glossary = without_line_breaks(&serde_json::to_string(reference::terms())?);
+        self.write_public_asset("glossary.json", &glossary)?;
+        let chapter = without_line_breaks(&serde_json::to_string(&search::chapter_text())?);
+        self.write_asset(search::CHAPTER_FILE, chapter)?;
+        self.write_example_images()?;
+        in_parallel(incidents::all(), |incident| self.write_incident(incident))?;
+        self.write_page(&pages::incidents::PAGE.file(), pages::incidents::render_list(site)?)?;
+        self.write_page("index.html", pages::gallery::render(site)?)?;
+        self.write_page(pages::fallback::FILE, pages::fallback::render(site)?)?;
+        self.write_page(&pages::attempt::PAGE.file(), pages::attempt::render(site)?)?;
+        self.write_page(&pages::write::PAGE.file(), pages::write::render(site)?)?;
+        self.write_asset(products::DATA_FILE, products::data()?)?;
+        self.write_page(&products::PAGE.file(), products::render(site, self.images)?)?;
+        let chapter = pages::read::files(site, self.images)?;
+        chapter.into_iter().try_for_each(|(path, text)| self.write_page(&path, text))
     }
 
     /// Writes the file at `path` within the site.
@@ -163,10 +181,23 @@ impl<'a> Builder<'a> {
         self.write(&self.site.in_language(path), text)
     }
 
-    /// Writes a file twice: among the assets for the site's scripts, and at its public address.
+    /// Writes a file into the language's folder among the assets.
+    fn write_asset(&self, path: &str, bytes: impl AsRef<[u8]>) -> Result<()> {
+        self.write(&self.site.assets.path(&self.site.in_language(path)), bytes)
+    }
+
+    /// Writes an asset for the site's scripts. In English, it also has a public address.
     fn write_public_asset(&self, path: &str, text: &str) -> Result<()> {
-        self.write(&self.site.assets.path(path), text)?;
-        self.write(path, text)
+        self.write_asset(path, text)?;
+        if self.site.language.is_none() { self.write(path, text) } else { Ok(()) }
+    }
+
+    /// Writes a diagram's texts, and the part of them that an embedded figure loads.
+    fn write_texts(&self, entry: &Entry, texts: Texts) -> Result<()> {
+        let file = |name: &str| format!("{}/{name}", entry.id);
+        self.write_public_asset(&file("texts.json"), &serde_json::to_string(&texts)?)?;
+        let guide = serde_json::to_string(&texts.for_embedding())?;
+        self.write_public_asset(&file("guide.json"), &guide)
     }
 
     fn wants_all_images(&self, entry: &Entry) -> bool {
@@ -239,21 +270,16 @@ impl<'a> Builder<'a> {
         // A diagram with a sampler plots a curve for each slider, from many sampled runs.
         if entry.sampler.is_some() {
             let runs = if wants_all_images { opening_curves(entry) } else { Vec::new() };
-            self.write(
-                &self.site.assets.path(&file("curves.json")),
-                serde_json::to_string(&runs)?,
-            )?;
+            self.write_asset(&file("curves.json"), serde_json::to_string(&runs)?)?;
         }
         for (name, bytes) in &precomputed.files {
-            self.write(&self.site.assets.path(&file(name)), bytes)?;
+            self.write_asset(&file(name), bytes)?;
         }
-        let texts = Texts::of(entry, precomputed.index);
-        self.write_public_asset(&file("texts.json"), &serde_json::to_string(&texts)?)?;
-        self.write_public_asset(
-            &file("guide.json"),
-            &serde_json::to_string(&texts.for_embedding())?,
+        self.write_texts(entry, Texts::of(entry, precomputed.index))?;
+        self.write(
+            &file("oembed-link.json"),
+            metadata::oembed_link(&self.site, entry).to_string(),
         )?;
-        self.write(&file("oembed-link.json"), metadata::oembed_link(&self.site, entry))?;
         self.write(&file("oembed.json"), metadata::oembed(&self.site, entry)?)
     }
 
@@ -261,11 +287,9 @@ impl<'a> Builder<'a> {
     fn write_example_images(&self) -> Result<()> {
         let wanted = catalogue::examples().filter(|(entry, _)| self.wants_all_images(entry));
         in_parallel(&wanted.collect::<Vec<_>>(), |&(entry, example)| {
-            let Step { link, at, view, .. } = example.opening();
-            let mut figure = self.complete_run(entry, &link);
-            figure.seek(at);
-            let path = images::example_path(entry, example);
-            self.write_page(&path, images::poster(&mut figure, view.as_deref()))
+            let mut figure = self.example_run(entry, example);
+            let image = images::poster(&mut figure, example.opening().view.as_deref());
+            self.write_page(&images::example_path(entry, example), image)
         })
     }
 
@@ -286,12 +310,6 @@ impl<'a> Builder<'a> {
         })
     }
 
-    /// Writes the list of incidents, and each incident.
-    fn write_incidents(&self) -> Result<()> {
-        in_parallel(incidents::all(), |incident| self.write_incident(incident))?;
-        self.write_page(&pages::incidents::PAGE.file(), pages::incidents::render_list(&self.site)?)
-    }
-
     /// Writes an incident's page and the static images of its steps.
     fn write_incident(&self, incident: &Incident) -> Result<()> {
         let folder = pages::incidents::path(incident);
@@ -300,10 +318,8 @@ impl<'a> Builder<'a> {
         for (story, texts) in incident.stories().into_iter().zip(&mut alt_texts) {
             for (image, alt) in self.step_images(incident, story)? {
                 texts.push(alt);
-                self.write_page(
-                    &(folder.clone() + &pages::incidents::image_path(story, texts.len())),
-                    image,
-                )?;
+                let path = pages::incidents::image_path(story, texts.len());
+                self.write_page(&format!("{folder}{path}"), image)?;
             }
         }
         let page = pages::incidents::render(&self.site, incident, &alt_texts)?;
@@ -332,24 +348,9 @@ impl<'a> Builder<'a> {
         Ok(drawn)
     }
 
-    /// Writes the page `databases/` and its data.
-    fn write_databases(&self) -> Result<()> {
-        let data_file = self.site.assets.path(&self.site.in_language(products::DATA_FILE));
-        self.write(&data_file, products::data()?)?;
-        self.write_page(&products::PAGE.file(), products::render(&self.site, self.images)?)
-    }
-
-    /// Writes the chapter's page and its static images.
-    fn write_chapter(&self) -> Result<()> {
-        let files = pages::read::files(&self.site, self.images)?;
-        files.into_iter().try_for_each(|(path, text)| self.write_page(&path, text))
-    }
-
-    /// Writes the pages that do not belong to one diagram, and their images.
-    fn write_other_pages(&self) -> Result<()> {
+    /// Writes the pages that have no translation, and the site's card.
+    fn write_english_only_pages(&self) -> Result<()> {
         let site = &self.site;
-        self.write("index.html", pages::gallery::render(site)?)?;
-        self.write(pages::fallback::FILE, pages::fallback::render(site)?)?;
         if self.images != Selection::Nothing {
             let featured = pages::gallery::featured();
             let mut figure = self.example_run(featured, lessons::of(featured.id).first_example());
@@ -357,8 +358,6 @@ impl<'a> Builder<'a> {
         }
         self.write(&pages::reference::PAGE.file(), pages::reference::render(site)?)?;
         self.write(&pages::tours::PAGE.file(), pages::tours::render(site)?)?;
-        self.write(&pages::attempt::PAGE.file(), pages::attempt::render(site)?)?;
-        self.write(&pages::write::PAGE.file(), pages::write::render(site)?)?;
         self.write(&pages::check::PAGE.file(), pages::check::render(site)?)?;
         self.write(&pages::compare::PAGE.file(), pages::compare::render(site)?)?;
         for (path, bytes) in manual::files(site)? {

@@ -1,12 +1,12 @@
 //! The site's static SVG images and their paths.
 
-use crate::versions::without_break_marks;
 use content::lessons::Example;
 use content::tours::TourStep;
 use figure::image::{render_poster, render_svg};
 use figure::{Entry, Figure, Frame, MAIN_VIEW};
 use i18n::translate;
 use po_files::east_asian;
+use scene::metrics::without_line_breaks;
 use scene::{Scene, TextStyle};
 use svg::Coloring;
 
@@ -73,7 +73,7 @@ fn frame(view: usize, (width, height): (u16, u16)) -> Frame {
 /// Adapts an SVG image to a translated page, where loading its fonts delays the live figure. Each
 /// mark for a line break switches the font, and hinted text needs a font for each displayed size.
 pub fn in_language(image: &str, tag: &str) -> String {
-    let image = without_break_marks(image);
+    let image = without_line_breaks(image);
     let image = image.replacen(" text{", " text{text-rendering:geometricPrecision;", 1);
     east_asian::with_fonts(image, Some(tag))
 }

@@ -17,28 +17,7 @@ const FRAME_SIZE: (u16, u16) = (700, 560);
 
 /// Returns the oEmbed 1.0 response that a diagram's page advertises. A static host returns it for
 /// every run of the diagram, so it has the type `link` and embeds no run.
-pub fn oembed_link(site: &Site<'_>, entry: &Entry) -> String {
-    link_response(site, entry).to_string()
-}
-
-/// Returns the oEmbed 1.0 response for a diagram's address without settings. An iframe needs an
-/// absolute URL, so a site without a base URL gets a response of the type `link`.
-pub fn oembed(site: &Site<'_>, entry: &Entry) -> Result<String> {
-    let mut response = link_response(site, entry);
-    if let Some(base) = site.base {
-        let (width, height) = FRAME_SIZE;
-        let page = format!("{base}/{}/", entry.id);
-        let variables = context! { page, width, height, title => entry.title };
-        let frame = site.templates.render("oembed_frame.html", variables)?;
-        response["type"] = "rich".into();
-        response["html"] = frame.trim_end().into();
-        response["width"] = width.into();
-        response["height"] = height.into();
-    }
-    Ok(response.to_string())
-}
-
-fn link_response(site: &Site<'_>, entry: &Entry) -> Json {
+pub fn oembed_link(site: &Site<'_>, entry: &Entry) -> Json {
     let mut response = json!({
         "version": "1.0",
         "type": "link",
@@ -52,6 +31,23 @@ fn link_response(site: &Site<'_>, entry: &Entry) -> Json {
         response["thumbnail_height"] = social_card::SIZE.1.into();
     }
     response
+}
+
+/// Returns the oEmbed 1.0 response for a diagram's address without settings. An iframe needs an
+/// absolute URL, so a site without a base URL gets a response of the type `link`.
+pub fn oembed(site: &Site<'_>, entry: &Entry) -> Result<String> {
+    let mut response = oembed_link(site, entry);
+    if let Some(base) = site.base {
+        let (width, height) = FRAME_SIZE;
+        let page = format!("{base}/{}/", entry.id);
+        let variables = context! { page, width, height, title => entry.title };
+        let frame = site.templates.render("oembed_frame.html", variables)?;
+        response["type"] = "rich".into();
+        response["html"] = frame.trim_end().into();
+        response["width"] = width.into();
+        response["height"] = height.into();
+    }
+    Ok(response.to_string())
 }
 
 /// Returns the sitemap of the site at `base`.

@@ -1,10 +1,10 @@
 //! The WebAssembly modules of a built site and their download sizes.
 
 use crate::assets::Assets;
-use anyhow::{Context, Result};
-use flate2::{Compression, write::GzEncoder};
+use crate::files;
+use anyhow::Result;
+use flate2::Compression;
 use std::fs;
-use std::io::Write;
 
 /// The suffix of a compiled module's file name.
 const WASM: &str = "_bg.wasm";
@@ -60,21 +60,13 @@ pub fn names(assets: &Assets) -> Vec<String> {
 /// Returns a module's WebAssembly code, or `None` if the site does not have that module.
 pub fn code(assets: &Assets, module: &str) -> Result<Option<Vec<u8>>> {
     let path = assets.dir.join(FOLDER).join(format!("{module}{WASM}"));
-    path.is_file().then(|| fs::read(&path).with_context(|| path.display().to_string())).transpose()
+    path.is_file().then(|| files::read(&path)).transpose()
 }
 
-/// Returns the two files of a module: its JavaScript loader and its WebAssembly code.
-fn files(module: &str) -> [String; 2] {
-    [format!("{module}.js"), format!("{module}{WASM}")]
-}
-
-/// Returns the total size in bytes of a module's files after `gzip -9`.
+/// Returns the total size in bytes of a module's loader and WebAssembly code after `gzip -9`.
 pub fn gzipped_size(assets: &Assets, module: &str) -> Result<usize> {
-    files(module).iter().try_fold(0, |sum, file| {
-        let path = assets.dir.join(FOLDER).join(file);
-        let bytes = fs::read(&path).with_context(|| path.display().to_string())?;
-        let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
-        encoder.write_all(&bytes)?;
-        Ok(sum + encoder.finish()?.len())
+    [".js", WASM].iter().try_fold(0, |sum, suffix| {
+        let bytes = files::read(&assets.dir.join(FOLDER).join(format!("{module}{suffix}")))?;
+        Ok(sum + files::gzip(&bytes, Compression::best())?.len())
     })
 }

@@ -1,17 +1,17 @@
 //! The service worker's lists of files to store for offline use, each with its digest.
 
 use crate::assets::{self, Assets};
+use crate::files::gzip;
 use crate::pages::{fallback, manual};
 use crate::{catalogue, images, modules};
 use anyhow::{Context, Result};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use content::languages::LANGUAGES;
-use flate2::{Compression, write::GzEncoder};
+use flate2::Compression;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 use std::fs;
-use std::io::Write;
 use std::path::Path;
 
 /// The file name of the service worker.
@@ -57,7 +57,8 @@ pub fn write_lists(dir: &Path, assets: &Assets) -> Result<()> {
             let address = file.strip_suffix("index.html").unwrap_or(&file).to_owned();
             let stored = if editors.contains(&file) { Stored::OnDemand } else { stored };
             if matches!(stored, Stored::WithTheRest | Stored::WithLanguage(_)) {
-                sizes.insert(address.clone(), download_size(&bytes)?);
+                // A host usually compresses at the default level.
+                sizes.insert(address.clone(), gzip(&bytes, Compression::default())?.len());
             }
             let list = match stored {
                 Stored::AtInstallation => &mut files,
@@ -174,13 +175,6 @@ fn files_below(dir: &Path, prefix: &str) -> Result<Vec<String>> {
         }
     }
     Ok(files)
-}
-
-/// Returns the number of bytes that a host with gzip's default level sends for a file.
-fn download_size(bytes: &[u8]) -> Result<usize> {
-    let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
-    encoder.write_all(bytes)?;
-    Ok(encoder.finish()?.len())
 }
 
 /// Returns the SHA-256 digest in Base64, as subresource integrity requires.

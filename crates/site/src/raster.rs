@@ -62,18 +62,12 @@ pub struct Rasterizer {
     language: Option<String>,
 }
 
-impl Default for Rasterizer {
-    fn default() -> Self {
-        Self { fonts: Fonts::with_installed(east_asian::families("en")), language: None }
-    }
-}
-
 impl Rasterizer {
-    /// Draws East Asian text with a font that has the letter forms of this language.
+    /// Draws East Asian text with a font that has the letter forms of the language with this tag.
     #[must_use]
-    pub fn for_language(tag: &str) -> Self {
-        let fonts = Fonts::with_installed(east_asian::families(tag));
-        Self { fonts, language: Some(tag.to_owned()) }
+    pub fn new(tag: Option<&str>) -> Self {
+        let fonts = Fonts::with_installed(east_asian::families(tag.unwrap_or("en")));
+        Self { fonts, language: tag.map(str::to_owned) }
     }
 
     /// Returns the bytes of an SVG file that names the fonts which a PNG would use.
@@ -86,9 +80,7 @@ impl Rasterizer {
     /// have been drawn as boxes.
     #[must_use]
     pub fn fonts_to_install(&self) -> Option<&'static [&'static str]> {
-        self.missing_characters()
-            .any(east_asian::contains)
-            .then(|| self.fonts.east_asian_families())
+        self.missing_characters().any(east_asian::contains).then(|| self.fonts.east_asian_families)
     }
 
     /// Returns the characters that have been drawn as boxes so far, sorted by code point.

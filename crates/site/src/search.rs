@@ -9,9 +9,10 @@ use crate::pages::{attempt, check, compare, incidents, manual, products, read, w
 use crate::versions;
 use ::catalogue::ENTRIES;
 use content::lessons;
-use content::reference;
+use content::reference::{self, Insight, Source};
 use content::tours::{self, TourStep};
 use i18n::{tr, translate, translate_content};
+use scene::metrics::without_line_breaks;
 
 /// The asset that holds the entries of [`chapter_text`].
 pub const CHAPTER_FILE: &str = "search-chapter.json";
@@ -21,6 +22,11 @@ pub type Item = [String; 4];
 
 fn item(title: &str, kind: &str, address: String, keywords: &str) -> Item {
     [translate_content(title).to_owned(), kind.to_owned(), address, distinct_words(keywords)]
+}
+
+/// Returns the entry for an anchor of the reference page.
+fn reference_item(title: &str, kind: &str, anchor: &str, keywords: &str) -> Item {
+    item(title, kind, format!("{}#{anchor}", PAGE.path), keywords)
 }
 
 /// Removes what the search ignores: repeated words, capitals, and punctuation around words.
@@ -38,21 +44,13 @@ fn distinct_words(text: &str) -> String {
 /// Returns all search entries, with the most important first.
 pub fn index() -> Vec<Item> {
     let diagrams = ENTRIES.iter().map(|entry| {
-        let question = &lessons::of(entry.id).question;
-        item(
-            entry.title,
-            tr!("search result" => "Diagram"),
-            format!("{}/", entry.id),
-            &[entry.id, question, translate(entry.purpose)].join(" "),
-        )
+        let keywords =
+            [entry.id, &lessons::of(entry.id).question, translate(entry.purpose)].join(" ");
+        item(entry.title, tr!("search result" => "Diagram"), format!("{}/", entry.id), &keywords)
     });
     let terms = reference::terms().iter().map(|term| {
-        item(
-            &term.name,
-            tr!("search result" => "Term"),
-            format!("chapter/#term-{}", slug(&term.name)),
-            &term.forms.join(" "),
-        )
+        let anchor = format!("term-{}", slug(&term.name));
+        reference_item(&term.name, tr!("search result" => "Term"), &anchor, &term.forms.join(" "))
     });
     let step_item = |kind, page, tour_step: &TourStep| {
         item(&tour_step.title, kind, format!("{page}/#{}", tour_step.id), &tour_step.step.caption)
@@ -82,8 +80,7 @@ pub fn translated_index(english: Vec<Item>) -> Vec<Item> {
         let parent = if versions::is_translated(&address) { "" } else { "../" };
         let keywords =
             if title == english_title { keywords } else { format!("{keywords} {english_title}") };
-        [title, kind, format!("{parent}{address}"), keywords]
-            .map(|text| versions::without_break_marks(&text))
+        [title, kind, format!("{parent}{address}"), keywords].map(|text| without_line_breaks(&text))
     };
     index().into_iter().zip(english).map(combine).collect()
 }
@@ -114,12 +111,8 @@ fn incident_items() -> impl Iterator<Item = Item> {
     content::incidents::all().iter().map(|incident| {
         let account = &incident.account;
         let keywords = format!("{} {} {}", account.kind.label(), account.date, account.fix);
-        item(
-            &account.title,
-            tr!("search result" => "Incident"),
-            incidents::path(incident),
-            &keywords,
-        )
+        let kind = tr!("search result" => "Incident");
+        item(&account.title, kind, incidents::path(incident), &keywords)
     })
 }
 
@@ -153,53 +146,36 @@ fn examples() -> impl Iterator<Item = Item> {
         let query = lessons::run_of(entry, &step.link).query();
         let view = step.view.map_or_default(|view| format!("&view={view}"));
         let address = format!("{}/?{query}&t={}{view}", entry.id, step.at.as_s_f64());
-        item(
-            &example.title,
-            &tr!("Example in {title}", title = translate(entry.title)),
-            address,
-            "",
-        )
+        let kind = tr!("Example in {title}", title = translate(entry.title));
+        item(&example.title, &kind, address, "")
     })
 }
 
 fn reference_items() -> Vec<Item> {
-    let mut items = SECTIONS
-        .map(|(id, title, _)| item(title, translate(PAGE.title), format!("chapter/#{id}"), ""))
-        .to_vec();
+    let section = |(id, title, _)| reference_item(title, translate(PAGE.title), id, "");
+    let mut items = SECTIONS.map(section).to_vec();
     for table in reference::all_tables() {
-        items.push(item(
-            &table.title,
-            tr!("search result" => "Table"),
-            format!("chapter/#{}", table.id),
-            "",
-        ));
+        items.push(reference_item(&table.title, tr!("search result" => "Table"), &table.id, ""));
+        let kind = tr!("Row in {title}", title = table.title);
         items.extend(table.rows.iter().map(|row| {
-            let address = format!("chapter/#{}", row_id(table, row));
             let (name, other_cells) = (&row.cells[0], &row.cells[1..]);
-            item(name, &tr!("Row in {title}", title = table.title), address, &other_cells.join(" "))
+            reference_item(name, &kind, &row_id(table, row), &other_cells.join(" "))
         }));
     }
-    for (number, insight) in (1..).zip(reference::insights()) {
-        items.push(item(
-            &insight.thesis,
-            tr!("search result" => "Insight"),
-            format!("chapter/#insight-{number}"),
-            &insight.why,
-        ));
+    for (number, Insight { thesis, why, .. }) in (1..).zip(reference::insights()) {
+        let anchor = format!("insight-{number}");
+        items.push(reference_item(thesis, tr!("search result" => "Insight"), &anchor, why));
     }
     for duality in reference::dualities() {
-        items.push(item(
-            &duality.title(),
-            tr!("search result" => "Duality"),
-            format!("chapter/#duality-{}", duality.id),
-            "",
-        ));
+        let (title, anchor) = (duality.title(), format!("duality-{}", duality.id));
+        items.push(reference_item(&title, tr!("search result" => "Duality"), &anchor, ""));
     }
     for node in ::catalogue::layers::map::NODES {
+        let address = format!("layers/?example=none&at={}", node.id);
         items.push(item(
             node.name,
             tr!("Map of theorems and designs"),
-            format!("layers/?example=none&at={}", node.id),
+            address,
             translate(node.kind),
         ));
     }
@@ -210,20 +186,11 @@ fn reference_items() -> Vec<Item> {
         (attempt::PAGE, tr!("search result" => "Challenges")),
         (write::PAGE, tr!("search result" => "Editor")),
     ] {
-        items.push(item(
-            page.title,
-            kind,
-            page.path.to_owned(),
-            translate_content(page.description),
-        ));
+        let keywords = translate_content(page.description);
+        items.push(item(page.title, kind, page.path.to_owned(), keywords));
     }
-    for source in reference::sources() {
-        items.push(item(
-            &source.name,
-            tr!("search result" => "Source"),
-            format!("chapter/#{}", slug(&source.name)),
-            &source.title,
-        ));
+    for Source { name, title, .. } in reference::sources() {
+        items.push(reference_item(name, tr!("search result" => "Source"), &slug(name), title));
     }
     items
 }

@@ -6,7 +6,7 @@
 #[cfg(feature = "raster")]
 use crate::raster::png;
 use anyhow::Result;
-use figure::{Entry, Figure, Frame};
+use figure::{Figure, Frame};
 use scene::metrics::wrap;
 use scene::{Color, Item, Point, Rect, Scene, Shape, Style, TextStyle};
 use svg::{Coloring, Options};
@@ -35,34 +35,32 @@ const BOTTOM_MARGIN: f32 = 48.0;
 /// The distance between baselines, as a multiple of the font size.
 const LINE_HEIGHT: f32 = 1.3;
 
+const SITE_TITLE: &str = "What distributed systems cannot do";
+const SITE_SUBTITLE: &str = "Fifteen interactive diagrams that run real protocols in your browser.";
+
 /// Returns a diagram's card as PNG: its title and purpose next to a sketch of the figure.
 pub fn for_diagram(figure: &mut Figure) -> Result<Vec<u8>> {
-    let mut panel = text_panel();
-    draw_summary(figure.entry(), &mut panel);
-    compose(&panel, figure)
+    compose(&text_panel(figure.entry().title, figure.entry().purpose), figure)
 }
 
 /// Returns the site's card as PNG: its headline next to a sketch of the figure.
 pub fn for_site(figure: &mut Figure) -> Result<Vec<u8>> {
-    let mut panel = text_panel();
-    let bottom =
-        paragraph(&mut panel, TITLE_BASELINE, SITE_TITLE, TextStyle::new(TITLE_SIZE).bold());
-    let subtitle = TextStyle::new(SUBTITLE_SIZE).color(Color::Muted);
-    paragraph(&mut panel, bottom + SUBTITLE_GAP, SITE_SUBTITLE, subtitle);
-    compose(&panel, figure)
+    compose(&text_panel(SITE_TITLE, SITE_SUBTITLE), figure)
 }
 
-const SITE_TITLE: &str = "What distributed systems cannot do";
-const SITE_SUBTITLE: &str = "Fifteen interactive diagrams that run real protocols in your browser.";
-
-/// Draws the background of the text column and the site's name.
-fn text_panel() -> Scene {
+/// Draws the text column: the site's name, a title, and as much of the subtitle as fits.
+fn text_panel(title: &str, subtitle: &str) -> Scene {
     let (width, height) = (f32::from(SIZE.0), f32::from(SIZE.1));
     let mut panel = Scene::default();
     panel.clear(width, height);
     panel.rect(Rect::new(0.0, 0.0, FIGURE_LEFT, height), 0.0, Style::fill(Color::Ground));
     let name = TextStyle::new(SITE_NAME_SIZE).bold().color(Color::Blue);
     panel.text(Point::new(TEXT_LEFT, height - BOTTOM_MARGIN), "Bivalent", name);
+    let bottom = paragraph(&mut panel, TITLE_BASELINE, title, TextStyle::new(TITLE_SIZE).bold());
+    let style = TextStyle::new(SUBTITLE_SIZE).color(Color::Muted);
+    let subtitle =
+        leading_sentences(subtitle, if bottom > SHORT_TITLE_BOTTOM { 6 } else { 7 }, style);
+    paragraph(&mut panel, bottom + SUBTITLE_GAP, subtitle, style);
     panel
 }
 
@@ -117,20 +115,6 @@ fn neutral(color: Color) -> Color {
         Color::Ground | Color::Surface | Color::Line | Color::Muted | Color::Gray => color,
         _ => Color::Ink,
     }
-}
-
-/// Draws the diagram's title and purpose.
-fn draw_summary(entry: &Entry, panel: &mut Scene) {
-    let title = TextStyle::new(TITLE_SIZE).bold();
-    let bottom = paragraph(panel, TITLE_BASELINE, entry.title, title);
-    let subtitle = TextStyle::new(SUBTITLE_SIZE).color(Color::Muted);
-    let max_lines = if bottom > SHORT_TITLE_BOTTOM { 6 } else { 7 };
-    paragraph(
-        panel,
-        bottom + SUBTITLE_GAP,
-        leading_sentences(entry.purpose, max_lines, subtitle),
-        subtitle,
-    );
 }
 
 /// Returns the leading sentences that fit into `max_lines`, and always at least one.

@@ -12,18 +12,18 @@
 //! also has the compiler if a step has the text of a scenario.
 
 use crate::assets::Assets;
-use crate::modules;
+use crate::{files, modules};
 use anyhow::{Context, Result, bail};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use content::languages;
-use content::story::{Story, html::image_attributes, print::unmarked};
-use flate2::{Compression, write::GzEncoder};
+use content::story::{Story, html::image_attributes};
+use flate2::Compression;
 use i18n::tr;
 use params::Link;
 use po_files::Translation;
+use scene::metrics::without_line_breaks;
 use std::fs;
-use std::io::Write;
 use std::path::Path;
 
 /// The path of the template among the assets.
@@ -62,8 +62,7 @@ pub fn html(dir: &Path, story: &Story, pictures: &[(String, String)]) -> Result<
     let own = own.as_deref().unwrap_or(&diagram);
     let module = if modules::is_draft(&assets) { modules::LAB } else { own };
     let read = |path: &str| {
-        let file = assets.dir.join(path.replace("DIAGRAM", &diagram).replace("MODULE", module));
-        fs::read(&file).with_context(|| file.display().to_string())
+        files::read(&assets.dir.join(path.replace("DIAGRAM", &diagram).replace("MODULE", module)))
     };
     let image = |number: usize| {
         let (svg, alt) = pictures.get(number - 1)?;
@@ -79,7 +78,7 @@ pub fn html(dir: &Path, story: &Story, pictures: &[(String, String)]) -> Result<
             ("figure", _) => story.element_html(image) + &story.localized(|| answer_key(story)),
             ("text", path) => svg::escape_content(&String::from_utf8(read(path)?)?),
             ("code", path) => inline_code(&String::from_utf8(read(path)?)?),
-            ("data", path) => gzip_base64(&read(path)?)?,
+            ("data", path) => STANDARD.encode(files::gzip(&read(path)?, Compression::default())?),
             _ => bail!("the site in {} is from a newer release than this command", dir.display()),
         };
         html += rest;
@@ -120,7 +119,7 @@ fn translated(template: &str, story: &Story) -> String {
 
 /// Escapes a translated text, and removes its marks for line breaks.
 fn plain(text: &str) -> String {
-    svg::escape_content(&unmarked(text))
+    svg::escape_content(&without_line_breaks(text))
 }
 
 /// Returns the answers for a reader without JavaScript. Otherwise, the element prints them.
@@ -135,10 +134,4 @@ fn answer_key(story: &Story) -> String {
 /// Escapes the sequences that would end a script element, or keep it from ending.
 fn inline_code(code: &str) -> String {
     code.replace("</script", "\\x3C/script").replace("<!--", "\\x3C!--")
-}
-
-fn gzip_base64(bytes: &[u8]) -> Result<String> {
-    let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
-    encoder.write_all(bytes)?;
-    Ok(STANDARD.encode(encoder.finish()?))
 }

@@ -5,6 +5,7 @@
 
 use catalogue::ENTRIES;
 use content::languages::{LANGUAGES, Language};
+use scene::metrics::without_line_breaks;
 
 /// The tag of the language in which the site is written.
 pub(crate) const ENGLISH: &str = "en";
@@ -51,14 +52,9 @@ pub(crate) fn of(path: &str) -> Vec<Version> {
 }
 
 /// Prepares a translated page. A template puts white space between a sentence and the next inline
-/// element, but a full-width full stop already includes a space.
+/// element, but a full-width full stop already includes a space. A browser needs no marks for line
+/// breaks, and they would keep a search from finding the text.
 pub(crate) fn tidied(html: &str) -> String {
-    let html = without_break_marks(html).replace("。</b> ", "。</b>");
+    let html = without_line_breaks(html).replace("。</b> ", "。</b>");
     html.replace("。\n<a ", "。<a ").replace("。\n<span", "。<span")
-}
-
-/// Removes the marks at which a picture may wrap a text. A browser needs none, and they would keep
-/// a search from finding the text.
-pub(crate) fn without_break_marks(text: &str) -> String {
-    scene::metrics::without_line_breaks(text)
 }

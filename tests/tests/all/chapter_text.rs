@@ -360,25 +360,6 @@ fn the_chapter_uses_every_diagram_and_every_figure_has_an_expectation() {
     assert_eq!(used, catalogue::ENTRIES.iter().map(|entry| entry.id).collect());
 }
 
-/// The test `every_expectation_of_the_chapter_is_met` checks that these claims are true.
-#[test]
-fn every_figure_that_plays_ends_on_a_claim() {
-    // These figures play an auxiliary run, which no claim can see, next to a result that is constant.
-    let constant = ["evidence-cost?example=none&life=10s&", "layers?async=off&from=cap&"];
-    let mut unclaimed = Vec::new();
-    for file in chapter_files() {
-        let text = section(&file);
-        for error in mdbook_bivalent::unclaimed_endings(&text) {
-            let link = text.lines().nth(error.line - 1).unwrap_or_default();
-            let is_constant = constant.iter().any(|start| link.starts_with(start));
-            if !(is_constant && error.message.ends_with("already holds at the start")) {
-                unclaimed.push(format!("{file}:{}: {}", error.line, error.message));
-            }
-        }
-    }
-    assert!(unclaimed.is_empty(), "{}", unclaimed.join("\n"));
-}
-
 /// On paper, a figure may move to the next page, so the text names each one by its number.
 #[test]
 fn the_text_refers_to_every_figure_by_its_number() {

@@ -14,7 +14,7 @@ fn add_rows(path: &str, rows: &mut BTreeSet<String>) {
         }
     } else if path.ends_with(".js") {
         let messages = po_files::extract::script(&fs::read_to_string(file).expect(path));
-        rows.extend(messages.iter().map(|(key, _)| format!("({path:?}, {key:?}),\n")));
+        rows.extend(messages.iter().map(|key| format!("({path:?}, {key:?}),\n")));
     }
 }
 

@@ -240,7 +240,7 @@ fn share_unlike_the_command(picture: &[u8], slides: &mut Slides, index: usize) -
     let (scale, theme) = (slides.scale(), scene::tokens::Theme::Light);
     let animation =
         site::raster::Animation { frames: &[frame], scale, theme, description: "A frame" };
-    let file = site::raster::Rasterizer::default().gif(&animation, |_| {}).expect("a GIF");
+    let file = site::raster::Rasterizer::new(None).gif(&animation, |_| {}).expect("a GIF");
     let mut different = 0;
     decode_gif(&file, |expected, _| {
         // The two painters place the edges of letters slightly differently, so compare blocks.

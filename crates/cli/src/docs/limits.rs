@@ -9,12 +9,12 @@ use protocols::store::{client, services};
 
 /// Returns the formatted limit that the manual's marker `<!-- generated: NAME -->` asks for.
 pub fn value(name: &str) -> Option<String> {
-    links_and_runs(name).or_else(|| in_diagrams(name)).or_else(|| in_commands(name))
-}
-
-fn links_and_runs(name: &str) -> Option<String> {
     let run_limits = sim::Limits::default();
+    let (min_width, max_width) = options::WIDTH_LIMITS;
+    let (min_height, max_height) = options::HEIGHT_LIMITS;
+    let (min_scale, max_scale) = options::SCALE_LIMITS;
     Some(match name {
+        // Links and runs
         "link-size" => size(params::LENGTH as u64),
         "label-length" => count(figure::names::LABEL_LENGTH_MAX),
         "link-parameters" => count(params::PAIRS),
@@ -28,12 +28,7 @@ fn links_and_runs(name: &str) -> Option<String> {
         "paused-backlog" => count(run_limits.backlog),
         "message-delay" => seconds(sim::DELAY_MAX),
         "client-queue" => count(client::QUEUE_MAX),
-        _ => return None,
-    })
-}
-
-fn in_diagrams(name: &str) -> Option<String> {
-    Some(match name {
+        // Diagrams
         "bivalence-steps" => count(catalogue::bivalence::TURNS_MAX),
         "hol-length" => seconds(catalogue::hol::END),
         "guardian-events" => count(catalogue::guardian::EVENTS_MAX),
@@ -49,15 +44,7 @@ fn in_diagrams(name: &str) -> Option<String> {
         "table-header" => count(input::table::HEADER_LINES),
         "region-name" => count(geo::NAME_MAX),
         "round-trip" => seconds(Time::ms(geo::RTT_MAX_MS.into())),
-        _ => return None,
-    })
-}
-
-fn in_commands(name: &str) -> Option<String> {
-    let (min_width, max_width) = options::WIDTH_LIMITS;
-    let (min_height, max_height) = options::HEIGHT_LIMITS;
-    let (min_scale, max_scale) = options::SCALE_LIMITS;
-    Some(match name {
+        // Commands
         "file-size" => size(input_file::FILE_MAX),
         "scenario-size" => size(scenario::BYTES_MAX as u64),
         "scenario-statements" => count(scenario::STATEMENTS_MAX),

@@ -122,11 +122,10 @@ fn search(root: &Path, path: &str, uses: &mut Vec<(String, String)>) -> Result<(
         let text = fs::read_to_string(&file).with_context(|| path.to_owned());
         text.map(|text| text.replace("\r\n", "\n"))
     };
-    let without_lines = |found: Vec<(String, u32)>| found.into_iter().map(|it| it.0).collect();
     let keys: Vec<String> = match path.rsplit('.').next() {
-        Some("rs") => without_lines(extract::rust(&read()?)),
-        Some("js") if path.starts_with("web/") => without_lines(extract::script(&read()?)),
-        Some("html") if path.contains("/templates/") => without_lines(extract::template(&read()?)),
+        Some("rs") => extract::rust(&read()?),
+        Some("js") if path.starts_with("web/") => extract::script(&read()?),
+        Some("html") if path.contains("/templates/") => extract::template(&read()?),
         Some("toml") if path.starts_with("content/") => content::texts(&read()?),
         Some("md") if path.starts_with("content/chapter/") => chapter::texts(&read()?),
         // Only the title of an example scenario is translated.

@@ -49,8 +49,7 @@ impl<'a> Gif<'a> {
         let legend = if self.args.legend { slides.entry().legend_of(view) } else { &[] };
         image::append_footers(&mut scenes, legend, slides.link());
         let theme = self.args.raster_theme();
-        let frame = |(scene, ms)| Frame { svg: to_svg(&scene, theme), ms };
-        let frames: Vec<Frame> = scenes.into_iter().zip(slides.durations_ms()).map(frame).collect();
+        let frames = frames(&scenes, slides.durations_ms(), theme);
         let total = frames.len();
         let is_terminal = io::stderr().is_terminal();
         let scale = self.args.scale.unwrap_or(1.0) * slides.scale();
@@ -65,8 +64,9 @@ impl<'a> Gif<'a> {
     }
 }
 
-/// Writes one picture of an animation.
-pub fn to_svg(scene: &Scene, theme: Theme) -> String {
+/// Returns the pictures of an animation, each with its duration.
+pub fn frames(scenes: &[Scene], ms: impl IntoIterator<Item = u32>, theme: Theme) -> Vec<Frame> {
     let theme = if theme == Theme::Dark { Coloring::Dark } else { Coloring::Light };
-    svg::to_svg(scene, &svg::Options { theme, standalone: true, ..svg::Options::default() })
+    let options = svg::Options { theme, standalone: true, ..svg::Options::default() };
+    scenes.iter().zip(ms).map(|(it, ms)| Frame { svg: svg::to_svg(it, &options), ms }).collect()
 }

@@ -6,7 +6,6 @@ use content::languages;
 use content::story::locale::Locale;
 use figure::image::PrintOptions;
 use figure::{Entry, MAIN_VIEW};
-use po_files::Translation;
 use scene::tokens::Theme;
 use site::raster::Rasterizer;
 use svg::Coloring;
@@ -83,9 +82,9 @@ impl PictureArgs {
         let is_built_in =
             |tag: &&str| tag.split('-').next() == Some("en") || languages::find(tag).is_some();
         let locale = if name.to_ascii_lowercase().ends_with(".po") {
-            Locale::new(None, Some((name, &input_file::read_input(name, name)?)), built_in)
+            Locale::new(None, Some((name, &input_file::read_input(name, name)?)))
         } else if let Some(tag) = tag.as_deref().filter(is_built_in) {
-            Locale::new(Some(tag), None, built_in)
+            Locale::new(Some(tag), None)
         } else {
             let tags: Vec<_> = languages::LANGUAGES.iter().map(|language| language.tag).collect();
             bail!(
@@ -136,16 +135,6 @@ impl PictureArgs {
     pub fn raster_theme(&self) -> Theme {
         if self.theme == Coloring::Dark { Theme::Dark } else { Theme::Light }
     }
-}
-
-/// Returns the translations of a built-in language.
-pub fn built_in(tag: &str) -> Option<Translation> {
-    languages::find(tag).map(languages::Language::whole)
-}
-
-/// Returns a rasterizer with the fonts for a language.
-pub fn rasterizer_for(locale: Option<&Locale>) -> Rasterizer {
-    locale.map_or_else(Rasterizer::default, |locale| Rasterizer::for_language(&locale.tag))
 }
 
 /// Checks that a PNG of this size in CSS pixels is within the limits.

@@ -9,14 +9,14 @@ mod scripts;
 mod survey;
 
 use super::StoryFile;
-use crate::render::options::built_in;
 use crate::{ExitStatus, input_file, text};
 use anyhow::{Context, Result, anyhow, bail, ensure};
+use content::languages;
 use content::story::locale::Locale;
-use content::story::print::unmarked;
 use content::story::{Problem, ProblemKind, Story};
 use place::Place;
 use po_files::{Message, Status, former_keys};
+use scene::metrics::without_line_breaks;
 use site::files;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
@@ -62,9 +62,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let kept = existing.as_deref().filter(|po| !po.trim().is_empty()).map(statuses).transpose()?;
     for story in &stories {
         // This reports an invalid step with its line.
-        story
-            .play(catalogue::ENTRIES, |_| {})
-            .map_err(|it| anyhow!("{}:{it}", args.source.name()))?;
+        args.source.problems(story, |_| {})?;
     }
     let messages = args.messages(&stories, tag, &kept.unwrap_or_default())?;
     let po = po_files::write_po(tag, &messages, existing.as_deref())
@@ -93,7 +91,7 @@ fn print_json(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if args.all {
         add_explored(&mut shown, &stories)?;
     }
-    let translated = |(_, key)| Some((key, unmarked(locale.as_ref()?.get(key)?)));
+    let translated = |(_, key)| Some((key, without_line_breaks(locale.as_ref()?.get(key)?)));
     let messages: BTreeMap<_, _> = shown.into_iter().filter_map(translated).collect();
     writeln!(out, "{}", serde_json::json!(messages))?;
     Ok(ExitStatus::Holds)
@@ -134,7 +132,7 @@ impl Args {
         if self.all || !kept.keys().all(|key| is_shown(key, &shown)) {
             add_explored(&mut shown, stories)?;
         }
-        let built_in = built_in(tag).map_or_default(|it| it.messages);
+        let built_in = languages::find(tag).map_or_default(|it| it.whole().messages);
         shown.retain(|(place, key)| {
             let is_needed = *place < Place::Exploring && !built_in.contains_key(*key);
             let is_kept =

@@ -4,11 +4,9 @@
 //! an animated PNG without captions, or with `--gif` a captioned GIF.
 
 use super::StoryFile;
-use crate::render::gif::{Gif, to_svg};
-use crate::render::options::{
-    PictureArgs, check_frame_pixels, rasterizer_for, warn_of_missing_characters,
-};
-use crate::render::{checked_svg, fit_height, warn_of_excerpt};
+use crate::render::gif::{Gif, frames};
+use crate::render::options::{PictureArgs, check_frame_pixels, warn_of_missing_characters};
+use crate::render::{encode, fit_height, make_room};
 use crate::{ExitStatus, parsers};
 use anyhow::{Context, Result, anyhow, ensure};
 use catalogue::ENTRIES;
@@ -20,7 +18,7 @@ use lab::slides::{self, Slides};
 use machine::Time;
 use params::Link;
 use site::files;
-use site::raster::{Animation, Frame, Rasterizer};
+use site::raster::{Animation, Rasterizer};
 use std::fs;
 use std::io::Write;
 use std::path::PathBuf;
@@ -86,12 +84,11 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let own_tag = story.locale.as_ref().map(|own| own.tag.as_str());
     let chosen = args.picture.locale(own_tag)?;
     story.locale = chosen.or(story.locale);
-    let size = args.apply_view(&mut story)?;
-    let mut rasterizer = rasterizer_for(story.locale.as_ref());
+    args.apply_view(&mut story)?;
+    let mut rasterizer = Rasterizer::new(story.locale.as_ref().map(|it| it.tag.as_str()));
     let mut step_pictures = Vec::new();
-    let outcome = args.source.play(&story, |step| {
-        step_pictures.push(args.step_picture(step, size, &mut rasterizer));
-    })?;
+    let draw = |step: ReachedStep<'_>| step_pictures.push(args.step_picture(step, &mut rasterizer));
+    let outcome = args.source.play(&story, draw)?;
     let stem = args.source.stem(&story);
     let mut outputs = Vec::new();
     let extension = if args.png { "png" } else { "svg" };
@@ -102,7 +99,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         let gif = story.localized(|| args.gif(&story, &mut rasterizer))?;
         outputs.push((format!("{stem}-animation.gif"), gif));
     } else if !args.no_animation {
-        let png = story.localized(|| args.animated_png(&story, size, &mut rasterizer))?;
+        let png = story.localized(|| args.animated_png(&story, &mut rasterizer))?;
         outputs.push((format!("{stem}-animation.png"), png));
     }
     fs::create_dir_all(&args.folder).with_context(|| args.folder.display().to_string())?;
@@ -116,8 +113,8 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
 }
 
 impl Args {
-    /// Gives `--view` to the steps that name no view. Returns the size that all steps share.
-    fn apply_view(&self, story: &mut Story) -> Result<(f32, f32)> {
+    /// Gives `--view` to the steps that name no view.
+    fn apply_view(&self, story: &mut Story) -> Result<()> {
         for step in story.steps.iter_mut().filter(|step| step.view.is_none()) {
             step.view.clone_from(&self.picture.view);
         }
@@ -126,31 +123,25 @@ impl Args {
         if let Some(entry) = ENTRIES.iter().find(|entry| entry.id == first_link.diagram) {
             self.picture.view_index(entry, None)?;
         }
-        // The size depends neither on the view nor on the link.
-        Ok(self.picture.print_options(MAIN_VIEW, "").size)
+        Ok(())
     }
 
     fn step_picture(
         &self,
         ReachedStep { step, figure, view, .. }: ReachedStep<'_>,
-        size: (f32, f32),
         rasterizer: &mut Rasterizer,
     ) -> Result<Vec<u8>> {
         // The result may be the answer to the step's question.
         let has_title = step.question.is_none();
         let mut options =
-            PrintOptions { size, has_title, ..self.picture.print_options(view, &step.link) };
+            PrintOptions { has_title, ..self.picture.print_options(view, &step.link) };
         options.link = self.picture.with_link.then(|| options.replay_url(figure, &step.link));
-        let scale = self.picture.scale.unwrap_or(PNG_SCALE);
+        let png_scale = self.png.then_some(self.picture.scale.unwrap_or(PNG_SCALE));
         if !self.picture.has_height() && figure.entry().is_sequence(view) {
-            fit_height(figure, &mut options, self.png.then_some(scale));
+            fit_height(figure, &mut options, png_scale);
         }
-        options.make_room_for_panes(figure);
-        warn_of_excerpt(figure, &options);
-        if !self.png {
-            return Ok(rasterizer.svg_file(image::render_print(figure, &options)));
-        }
-        rasterizer.png(&checked_svg(figure, &options, scale)?, scale, &step.caption)
+        make_room(figure, &mut options);
+        encode(figure, &options, png_scale, &step.caption, rasterizer)
     }
 
     /// Returns the captioned animation of all steps.
@@ -174,12 +165,8 @@ impl Args {
 
     /// Animates the last step's run, in that step's view. By default, it plays from the earliest
     /// step to the last step, or the whole run if no step is earlier than the last.
-    fn animated_png(
-        &self,
-        story: &Story,
-        (width, height): (f32, f32),
-        rasterizer: &mut Rasterizer,
-    ) -> Result<Vec<u8>> {
+    fn animated_png(&self, story: &Story, rasterizer: &mut Rasterizer) -> Result<Vec<u8>> {
+        let (width, height) = self.picture.print_options(MAIN_VIEW, "").size;
         let scale = self.picture.scale.unwrap_or(1.0);
         check_frame_pixels((width, height), scale)
             .map_err(|error| anyhow!("{error}, or add --no-animation"))?;
@@ -215,16 +202,7 @@ impl Args {
         image::append_footers(&mut scenes, legend, printed.as_ref());
 
         let theme = self.picture.raster_theme();
-        let frame = |(number, scene)| Frame {
-            svg: to_svg(scene, theme),
-            ms: if number == FRAMES { LAST_FRAME_MS } else { FRAME_MS },
-        };
-        let frames: Vec<Frame> = (1..).zip(&scenes).map(frame).collect();
-        rasterizer.animated_png(&Animation {
-            frames: &frames,
-            scale,
-            theme,
-            description: &story.title,
-        })
+        let frames = &frames(&scenes, (1..FRAMES).map(|_| FRAME_MS).chain([LAST_FRAME_MS]), theme);
+        rasterizer.animated_png(&Animation { frames, scale, theme, description: &story.title })
     }
 }

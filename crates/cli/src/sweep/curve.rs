@@ -4,7 +4,7 @@
 //! requests. The *curve* has a point for each of several values of the slider. At each point, the
 //! measure is estimated from [`RUNS`] runs with different seeds.
 
-use super::runner;
+use super::{OutputArgs, runner};
 use crate::ExitStatus;
 use crate::interrupt::Interrupt;
 use crate::text::{self, Align, table, wrapped};
@@ -14,17 +14,6 @@ use figure::curves::{CurvePoint, Curves, Estimate, RUNS, SliderCurve, grid};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::io::Write;
-
-/// The format of the output.
-#[derive(Clone, Copy)]
-pub enum Format {
-    /// A table, with a summary of the curve and the measure at the link's own settings.
-    Text,
-    /// An array with one object for each point.
-    Json,
-    /// One row for each point.
-    Csv,
-}
 
 /// One point of the curve in the output of `--json`.
 #[derive(Serialize)]
@@ -55,7 +44,7 @@ pub fn run(
     figure: &mut Figure,
     policy: &crate::open::Policy,
     key: &str,
-    format: Format,
+    format: &OutputArgs,
     out: &mut dyn Write,
 ) -> Result<ExitStatus> {
     check_key(figure, key)?;
@@ -74,14 +63,13 @@ pub fn run(
     if curves.is_too_long() {
         bail!("--curve: the runs of this link are too long to sample; shorten them with --until");
     }
-    let output = match format {
-        Format::Text => format_text(curves, &curve),
-        Format::Csv => format_csv(curves, &curve),
-        Format::Json => {
-            let points: Vec<_> =
-                curve.points.iter().map(|point| point_json(curves, &curve, point)).collect();
-            serde_json::to_string(&points)? + "\n"
-        }
+    let output = if format.json {
+        let points = curve.points.iter().map(|point| point_json(curves, &curve, point));
+        serde_json::to_string(&points.collect::<Vec<_>>())? + "\n"
+    } else if format.csv {
+        format_csv(curves, &curve)
+    } else {
+        format_text(curves, &curve)
     };
     policy.check(figure, || interrupt.is_requested())?;
     out.write_all(output.as_bytes())?;
@@ -134,6 +122,7 @@ fn format_csv(curves: &Curves, curve: &SliderCurve) -> String {
     out
 }
 
+/// Returns a table, with a summary of the curve and the measure at the link's own settings.
 fn format_text(curves: &Curves, curve: &SliderCurve) -> String {
     let all: Vec<usize> = (0..curves.plan().measure.series.len()).collect();
     let curve_table = curves.table(curve, &all);

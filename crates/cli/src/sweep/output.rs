@@ -2,7 +2,6 @@
 //!
 //! A *setting* is one combination of the varied parameters. A [`Row`] summarizes its runs.
 
-use super::curve::Format;
 use super::option_error;
 use crate::text::{Align, table};
 use anyhow::Result;
@@ -21,10 +20,10 @@ pub struct OutputArgs {
     worst: Option<String>,
     /// Print CSV with one row per setting
     #[arg(long, conflicts_with = "json")]
-    csv: bool,
+    pub csv: bool,
     /// Print JSON with one object per setting
     #[arg(long)]
-    json: bool,
+    pub json: bool,
 }
 
 impl OutputArgs {
@@ -34,20 +33,6 @@ impl OutputArgs {
             metrics: self.readout.as_ref().map(ids),
             worst: self.worst.as_deref().map(WorstCriterion::parse),
         }
-    }
-
-    /// Returns the format in which a curve is printed.
-    pub fn curve_format(&self) -> Format {
-        match (self.json, self.csv) {
-            (true, _) => Format::Json,
-            (_, true) => Format::Csv,
-            _ => Format::Text,
-        }
-    }
-
-    /// Returns true if no output option was given.
-    pub fn is_default(&self) -> bool {
-        *self == Self::default()
     }
 
     /// Checks that the sweep has the requested metrics and verdicts.
@@ -86,10 +71,7 @@ fn format_text(plan: &Plan, worst: &WorstCriterion, rows: &[Row<'_>]) -> String 
         out.push_str(&metric_table(row));
         out.push_str(&verdict_table(row));
         if let Some(run) = &row.worst {
-            out.push_str(&format!(
-                "  worst run ({} {}):\n    {}\n",
-                worst.id, run.description, run.link
-            ));
+            out += &format!("  worst run ({} {}):\n    {}\n", worst.id, run.description, run.link);
         }
     }
     out

@@ -6,9 +6,9 @@
 mod file;
 mod keys;
 
+use crate::story::{self, Problem};
 use challenge_format::Challenge;
 use po_files::content::{in_process_language, translate_source};
-use std::fmt;
 use std::sync::LazyLock;
 use toml::de::DeTable;
 
@@ -37,30 +37,6 @@ pub static CHALLENGES: LazyLock<[Challenge; 7]> = LazyLock::new(|| {
     })
 });
 
-/// A mistake on a line of a challenge file.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Problem {
-    /// The line number, starting at 1.
-    pub line: usize,
-    /// The description of the mistake.
-    pub message: String,
-}
-
-impl Problem {
-    /// Creates a problem at a byte offset of the file's text.
-    fn at(text: &str, offset: usize, message: impl Into<String>) -> Self {
-        let line = 1 + text.bytes().take(offset).filter(|byte| *byte == b'\n').count();
-        Self { line, message: message.into() }
-    }
-}
-
-/// Writes `LINE: MESSAGE`, to follow a file name and a colon.
-impl fmt::Display for Problem {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "{}: {}", self.line, self.message)
-    }
-}
-
 /// Returns the built-in challenge with this id.
 #[must_use]
 pub fn built_in(id: &str) -> Option<&'static Challenge> {
@@ -85,9 +61,7 @@ pub fn warnings(
 ) -> Vec<Problem> {
     let text = text.trim_start_matches('\u{feff}');
     let Ok(table) = DeTable::parse(text) else { return Vec::new() };
-    let escapes = crate::story::warnings::control_characters(text).into_iter();
-    let mut warnings: Vec<_> =
-        escapes.map(|it| Problem { line: it.line, message: it.message }).collect();
+    let mut warnings = story::warnings::control_characters(text);
     let starts = challenge.starts.iter().enumerate();
     let starts = starts.map(|(index, start)| (format!("starts.{index}.script"), &start.script));
     let solution = challenge.solution.iter().map(|script| ("solution".to_owned(), script));
@@ -99,7 +73,8 @@ pub fn warnings(
             }
             _ => format!("this script has an error in its {error}"),
         };
-        warnings.push(Problem::at(text, file::offset(table.get_ref(), &path), message));
+        let line = story::line_at(text, file::offset(table.get_ref(), &path));
+        warnings.push(Problem::warning(line, message));
     }
     warnings.sort_by_key(|warning| warning.line);
     warnings

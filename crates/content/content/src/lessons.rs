@@ -12,6 +12,7 @@ pub use expectations::{EventPattern, Expectations, Observed, Unmet};
 pub use task::{Move, Task};
 pub use texts::{ExampleText, Texts};
 
+use crate::reference::files::load;
 use figure::{Entry, Figure};
 use machine::Time;
 use params::Link;
@@ -33,9 +34,7 @@ static STORE_DEFINITIONS: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| 
     parse_translated("store-definitions.toml", text)
 });
 
-static TABLE_ERRATA: LazyLock<ErrataFile> = LazyLock::new(|| {
-    parse("table-errata.toml", include_str!("../../../../content/table-errata.toml"))
-});
+static TABLE_ERRATA: LazyLock<ErrataFile> = LazyLock::new(|| load!("table-errata.toml"));
 
 /// The contents of `content/lessons/ID.toml`.
 #[derive(Debug, Deserialize)]
@@ -212,8 +211,4 @@ pub fn erratum(claim: &str) -> Option<&'static Erratum> {
 
 fn parse_translated<T: DeserializeOwned>(file: &str, text: &str) -> T {
     content::parse(text).unwrap_or_else(|error| panic!("content/{file}: {error}"))
-}
-
-pub(crate) fn parse<T: DeserializeOwned>(file: &str, text: &str) -> T {
-    toml::from_str(text).unwrap_or_else(|error| panic!("content/{file}: {error}"))
 }

@@ -8,7 +8,7 @@
 //! that names the file and the line.
 
 mod dualities;
-mod files;
+pub(crate) mod files;
 mod glossary;
 mod insights;
 mod runs;

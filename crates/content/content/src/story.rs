@@ -36,9 +36,6 @@ use version::Version;
 
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
-/// The number of events to compute in one call.
-const EVENTS_PER_SLICE: u32 = 65_536;
-
 /// A sequence of captioned moments in runs of one diagram.
 #[derive(Clone, Debug)]
 pub struct Story {
@@ -77,7 +74,7 @@ pub struct Story {
     warnings: Vec<Problem>,
 }
 
-/// A problem on a line of a story file.
+/// A problem on a line of a story file or a challenge file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
     /// The line number, starting at 1.
@@ -106,7 +103,12 @@ impl Problem {
         Self { line, message: message.into(), kind: ProblemKind::Error }
     }
 
-    fn warning(line: usize, message: impl Into<String>) -> Self {
+    /// Creates an error at a byte offset of the file's text.
+    pub(crate) fn at(text: &str, offset: usize, message: impl Into<String>) -> Self {
+        Self::new(line_at(text, offset), message)
+    }
+
+    pub(crate) fn warning(line: usize, message: impl Into<String>) -> Self {
         Self { kind: ProblemKind::Warning, ..Self::new(line, message) }
     }
 }
@@ -237,7 +239,7 @@ fn deserialize<T: DeserializeOwned>(text: &str) -> Result<T, Problem> {
     toml::from_str(text).map_err(|error| syntax::explain(text, &error))
 }
 
-fn line_at(text: &str, offset: usize) -> usize {
+pub(crate) fn line_at(text: &str, offset: usize) -> usize {
     1 + text.bytes().take(offset).filter(|&byte| byte == b'\n').count()
 }
 

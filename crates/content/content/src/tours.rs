@@ -3,22 +3,17 @@
 //! A tour step has the keys of a lesson's [`Step`], and a few more. The reader predicts the outcome
 //! of a run, and then watches the whole run. The step's expectations apply to the end of the run.
 
-use crate::lessons::{Question, Step, parse};
+use crate::lessons::{Question, Step};
+use crate::reference::files::load;
 use machine::Time;
 use serde::Deserialize;
 use std::sync::LazyLock;
 
-macro_rules! parse_file {
-    ($name:literal) => {
-        parse(concat!("tours/", $name), include_str!(concat!("../../../../content/tours/", $name)))
-    };
-}
-
 static TOURS: LazyLock<[Tour; 3]> = LazyLock::new(|| {
-    [parse_file!("intuition.toml"), parse_file!("understanding.toml"), parse_file!("mastery.toml")]
+    [load!("tours/intuition.toml"), load!("tours/understanding.toml"), load!("tours/mastery.toml")]
 });
 
-static QUIZ: LazyLock<Quiz> = LazyLock::new(|| parse_file!("quiz.toml"));
+static QUIZ: LazyLock<Quiz> = LazyLock::new(|| load!("tours/quiz.toml"));
 
 /// Returns the tours, from the easiest to the hardest.
 #[must_use]

@@ -5,8 +5,8 @@ pub(crate) mod comments;
 use scene::metrics::LINE_BREAK;
 use serde::de::DeserializeOwned;
 use std::ops::Range;
+use toml::Spanned;
 use toml::de::{DeTable, DeValue};
-use toml::{Spanned, Table, Value};
 
 /// The paths of the values that readers see, without the indices of arrays. A table's path stands
 /// for all its values. Ids, links, expectations, code and sources are never translated.
@@ -87,11 +87,6 @@ const SCRIPT_PATHS: [&str; 2] = ["starts.script", "solution"];
 /// The path of the table whose keys are a question's answers.
 const FEEDBACK: &str = "examples.steps.question.feedback";
 
-/// Returns the path of a file's top-level table. A file of nothing but strings holds definitions.
-fn root_path(has_only_strings: bool) -> &'static str {
-    if has_only_strings { "definitions" } else { "" }
-}
-
 fn child_path(path: &str, key: &str) -> String {
     if path.is_empty() { key.to_owned() } else { format!("{path}.{key}") }
 }
@@ -128,15 +123,7 @@ pub fn in_process_language<T>(action: impl FnOnce() -> T) -> T {
 /// # Errors
 /// The file is not valid TOML, or does not describe a `T`.
 pub fn parse<T: DeserializeOwned>(toml: &str) -> Result<T, toml::de::Error> {
-    in_process_language(|| {
-        if i18n::catalogue().is_none() {
-            // An error then has a line number.
-            return toml::from_str(toml);
-        }
-        let mut table = toml.parse()?;
-        translate(&mut table);
-        table.try_into()
-    })
+    in_process_language(|| toml::from_str(&translate_source(toml)))
 }
 
 /// Returns the texts of a file in their order, with repeats. A malformed file has none.
@@ -146,28 +133,6 @@ pub fn texts(toml: &str) -> Vec<String> {
         if SCRIPT_PATHS.contains(&path.as_str()) { comments::texts(&value) } else { vec![value] }
     };
     located_texts(toml).into_iter().flat_map(keys).collect()
-}
-
-/// Translates the texts of a parsed file.
-pub fn translate(table: &mut Table) {
-    translate_table(table, root_path(table.values().all(Value::is_str)));
-}
-
-fn translate_table(table: &mut Table, path: &str) {
-    for (key, mut value) in std::mem::take(table) {
-        translate_value(&mut value, &child_path(path, &key));
-        let is_answer = path == FEEDBACK && is_text(path, &key);
-        table.insert(if is_answer { translate_text(&key) } else { key }, value);
-    }
-}
-
-fn translate_value(value: &mut Value, path: &str) {
-    match value {
-        Value::String(text) if is_text(path, text) => *text = translate_at(path, text),
-        Value::Array(items) => items.iter_mut().for_each(|item| translate_value(item, path)),
-        Value::Table(table) => translate_table(table, path),
-        _ => {}
-    }
 }
 
 /// Translates the texts within a file's source, for a parser that needs the positions of values.
@@ -195,7 +160,9 @@ struct Located {
 /// Returns the strings that readers see, in order.
 fn located_texts(toml: &str) -> Vec<Located> {
     let table = DeTable::parse(toml).map_or_default(Spanned::into_inner);
-    let path = root_path(table.values().all(|value| value.get_ref().is_str()));
+    // A file of nothing but strings holds definitions.
+    let path =
+        if table.values().all(|value| value.get_ref().is_str()) { "definitions" } else { "" };
     let mut found = Vec::new();
     locate(&Spanned::new(0..toml.len(), DeValue::Table(table)), path, &mut found);
     found.sort_by_key(|text| text.range.start);
@@ -246,9 +213,7 @@ mod tests {
         let mut translation = Translation::empty("de").expect("a language");
         translation.messages.insert("Yes".to_owned(), "\"J\u{200b}a\"".to_owned());
         i18n::set_catalogue(Some(translation.catalogue()));
-        let mut table: Table = LESSON.parse().expect("TOML");
-        translate(&mut table);
-        assert_eq!(translate_source(LESSON).parse().as_ref(), Ok(&table));
+        let table: toml::Table = translate_source(LESSON).parse().expect("TOML");
         let (before, question) = LESSON.split_once("question").expect("a question");
         let question = question.replace("\"Yes\"", "Yes").replace("Yes", "'\"Ja\"'");
         assert_eq!(format!("{before}question{question}").parse(), Ok(table));

@@ -1,4 +1,4 @@
-//! Finds the messages in source code. Each function returns their keys and lines, in order.
+//! Finds the messages in source code. Each function returns their keys, in order.
 
 mod script;
 
@@ -9,7 +9,7 @@ use proc_macro2::{Delimiter, TokenStream, TokenTree};
 /// Returns the key of each `tr!`, and each label of a `choice!`, outside test code and comments.
 /// A source that is not made of Rust's tokens has none.
 #[must_use]
-pub fn rust(source: &str) -> Vec<(String, u32)> {
+pub fn rust(source: &str) -> Vec<String> {
     let mut found = Vec::new();
     if source.contains("tr!") || source.contains("choice!") {
         scan(source.parse().unwrap_or_default(), false, &mut found);
@@ -17,12 +17,11 @@ pub fn rust(source: &str) -> Vec<(String, u32)> {
     found
 }
 
-fn scan(stream: TokenStream, is_choice: bool, found: &mut Vec<(String, u32)>) {
+fn scan(stream: TokenStream, is_choice: bool, found: &mut Vec<String>) {
     let tokens: Vec<_> = stream.into_iter().collect();
     let mut is_test_item = false;
     for (index, token) in tokens.iter().enumerate() {
         let before = &tokens[..index];
-        let line = || token.span().start().line as u32;
         match token {
             _ if is_test_item => is_test_item = !ends_item(token),
             TokenTree::Group(group) if is_cfg_test(before, group) => is_test_item = true,
@@ -32,12 +31,12 @@ fn scan(stream: TokenStream, is_choice: bool, found: &mut Vec<(String, u32)>) {
                         if name == macro_name && is(bang, '!'))
                 };
                 if calls("tr") {
-                    found.extend(key(group.stream()).map(|key| (key, line())));
+                    found.extend(key(group.stream()));
                 }
                 scan(group.stream(), is_choice || calls("choice"), found);
             }
             _ if is_choice && before.last().is_some_and(|arrow| is(arrow, '>')) => {
-                found.extend(string(token).map(|label| (label, line())));
+                found.extend(string(token));
             }
             _ => {}
         }
@@ -78,13 +77,13 @@ fn key(arguments: TokenStream) -> Option<String> {
 
 /// Returns the key of each `tr("…")` in the expressions and statements of a MiniJinja template.
 #[must_use]
-pub fn template(source: &str) -> Vec<(String, u32)> {
-    // Calls and strings look like JavaScript's. Of the rest, only the line breaks are kept.
+pub fn template(source: &str) -> Vec<String> {
+    // Calls and strings look like JavaScript's. Spaces replace the rest.
     let (mut code, mut end, mut quote, mut is_escaped) = (String::new(), None, None, false);
     for (index, char) in source.char_indices() {
         let rest = &source[index..];
         let is_code = end.is_some_and(|end| end != "#}");
-        code.push(if is_code || char == '\n' { char } else { ' ' });
+        code.push(if is_code { char } else { ' ' });
         match end {
             None => {
                 let tags = [("{{", "}}"), ("{%", "%}"), ("{#", "#}")];
@@ -104,10 +103,6 @@ pub fn template(source: &str) -> Vec<(String, u32)> {
 mod tests {
     use super::*;
 
-    fn listed(found: &[(String, u32)]) -> Vec<String> {
-        found.iter().map(|(key, line)| format!("{line} {key}")).collect()
-    }
-
     #[test]
     fn rust_has_every_form_of_the_macro() {
         let source = r#"/// tr!("Doc")
@@ -116,8 +111,8 @@ mod tests {
             fn f() { vec![tr!("verb" => "One" | "{count}" % n.max("x"), a = tr!(r"Inner"))]; }
             #[cfg(test)] mod tests { const A: &str = tr!("Test"); }
             choice! { enum E { A "id" => "Label" } }"#;
-        let expected = ["2 A b", "4 verb\u{4}One\0{count}", "4 Inner", "6 Label"];
-        assert_eq!(listed(&rust(source)), expected);
+        let expected = ["A b", "verb\u{4}One\0{count}", "Inner", "Label"];
+        assert_eq!(rust(source), expected);
     }
 
     #[test]
@@ -127,14 +122,14 @@ mod tests {
             f(`${tr('It\'s \u00e9\u{a0}', { a: g(1, "b") })} tr("Text")`, ...tr(`Spread`));
             tr(
               ["One", "{count}",], { count, a: tr("Inner") }, "noun"); tr(variable); a.tr("No");"#;
-        let expected = ["3 It's é\u{a0}", "3 Spread", "4 noun\u{4}One\0{count}", "5 Inner"];
-        assert_eq!(listed(&script(source)), expected);
+        let expected = ["It's é\u{a0}", "Spread", "noun\u{4}One\0{count}", "Inner"];
+        assert_eq!(script(source), expected);
     }
 
     #[test]
     fn a_template_has_calls_only_inside_its_tags() {
         let source = "It's tr(\"Text\") {# it's {{ tr(\"Comment\") }} #}\n\
             <a title=\"{{ tr(\"A \\\"{b}}\", b=tr('C')) }}\">{% set d = tr(\"D\") %}</a>";
-        assert_eq!(listed(&template(source)), ["2 A \"{b}}", "2 C", "2 D"]);
+        assert_eq!(template(source), ["A \"{b}}", "C", "D"]);
     }
 }

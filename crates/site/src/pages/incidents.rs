@@ -5,6 +5,7 @@ use crate::templates::{list, strings};
 use crate::{images, messages};
 use anyhow::{Context, Result};
 use content::incidents::{self, Incident};
+use content::story::html::{Syntax, image_attributes};
 use content::story::{Source, Story};
 use i18n::tr;
 use minijinja::{Value, context};
@@ -94,13 +95,13 @@ fn summary(Incident { id, account, .. }: &Incident) -> Value {
 fn run(site: &Site<'_>, story: &Story, alt_texts: &[String]) -> Value {
     let image = |number: usize| {
         let address = image_path(story, number) + &site.assets.query();
-        Some(content::story::html::image_attributes(&address, alt_texts.get(number - 1)?))
+        Some(image_attributes(&address, alt_texts.get(number - 1)?))
     };
     context! {
         id => &story.id,
         title => &story.title,
         link => &story.steps[0].link,
         names => &story.names,
-        steps => story.steps_html(image),
+        steps => story.step_list(Syntax::Html, image),
     }
 }

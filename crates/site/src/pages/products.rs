@@ -4,12 +4,12 @@ use super::{Page, Site};
 use crate::images::Selection;
 use crate::modules;
 use crate::templates::{list, strings};
-use crate::versions::without_break_marks;
 use anyhow::{Context, Result, ensure};
 use content::databases::{catalogue, problems};
 use database_answers::{Answer, Product, Question, Report, Source};
 use i18n::tr;
 use minijinja::{Value, context};
+use scene::metrics::without_line_breaks;
 
 /// The page's address, title and description.
 pub const PAGE: Page<'_> = Page {
@@ -28,7 +28,7 @@ const OPENING: &str = "mongodb";
 /// Returns the contents of [`DATA_FILE`].
 pub fn data() -> Result<String> {
     ensure!(problems().is_empty(), "content/databases: {}", problems().join("\n"));
-    Ok(without_break_marks(&serde_json::to_string(catalogue())?))
+    Ok(without_line_breaks(&serde_json::to_string(catalogue())?))
 }
 
 /// Returns the address within the site that opens a product with its defaults.

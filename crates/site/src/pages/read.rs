@@ -10,7 +10,7 @@ use crate::templates::list;
 use crate::{images, messages, versions};
 use anyhow::{Result, anyhow, ensure};
 use i18n::tr;
-use mdbook_bivalent::{BlockError, HostPage, OutputTarget, expand_in};
+use mdbook_bivalent::{BOOK_SWITCHES, BlockError, HostPage, OutputTarget, expand_in};
 use minijinja::{Value, context};
 use std::borrow::Cow;
 use std::cell::{Cell, RefCell};
@@ -27,9 +27,6 @@ pub const PAGE: Page<'_> = Page {
                that real systems work within them. Its figures show real runs."
     ),
 };
-
-/// The switches that the chapter's `book.toml` turns on for all blocks.
-const SWITCHES: [&str; 3] = ["perform", "live-caption", "no-chart"];
 
 /// The name and the text of each Markdown file in `content/chapter/`.
 const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/chapter_files.rs"));
@@ -90,11 +87,6 @@ pub fn all_passages() -> Vec<Passage> {
 /// English times.
 fn section_minutes() -> impl Iterator<Item = usize> {
     sources().map(|(_, text)| folds::minutes(&folds::main_path(text)).max(1))
-}
-
-/// Returns the reading time of the whole main path, in minutes.
-fn minutes() -> usize {
-    section_minutes().sum()
 }
 
 /// Returns the table of contents, as a template list.
@@ -163,18 +155,13 @@ pub fn files(site: &Site<'_>, selection: Selection<'_>) -> Result<Vec<(String, S
     let target = OutputTarget {
         html: true,
         site: Some(mdbook_bivalent::Site { from_root: "../", depth: 0 }),
-        folder: None,
-        chapter_number: 0,
-        definition_lists: false,
         site_has_pages: true,
-        site_links: false,
-        switches: &SWITCHES,
+        // The chapter's `book.toml` turns on the same switches.
+        switches: &BOOK_SWITCHES,
         figure_count: Some(&figure_count),
         page: Some(&images),
         // Without a list to collect them in, warnings are errors.
-        warnings: None,
-        highlight_warnings: None,
-        hints: None,
+        ..OutputTarget::default()
     };
     let (mut html, mut ids) = (String::new(), BTreeSet::new());
     for (chapter_number, (name, text)) in (1..).zip(sources()) {
@@ -194,7 +181,8 @@ pub fn files(site: &Site<'_>, selection: Selection<'_>) -> Result<Vec<(String, S
     let html = Value::from_safe_string(html);
     // Each figure fetches the messages of its own module.
     let messages = messages::INTERFACE;
-    let content = context! { sections => contents(), minutes => minutes(), html, messages };
+    let minutes: usize = section_minutes().sum();
+    let content = context! { sections => contents(), minutes, html, messages };
     let mut files = images.files.into_inner();
     files.push((PAGE.file(), site.render(&PAGE, content)?));
     Ok(files)
@@ -307,8 +295,7 @@ mod tests {
     fn the_page_has_the_switches_of_the_book() {
         let settings = include_str!("../../../../content/chapter/book.toml");
         for key in mdbook_bivalent::BOOK_SWITCHES {
-            let is_on = settings.contains(&format!("\n{key} = true\n"));
-            assert_eq!(is_on, super::SWITCHES.contains(&key), "{key}");
+            assert!(settings.contains(&format!("\n{key} = true\n")), "{key}");
         }
     }
 }

@@ -30,7 +30,7 @@ pub struct Fonts {
     /// All installed fonts. They are read only if the embedded fonts lack a character.
     installed: LazyCell<Database>,
     /// The families that East Asian characters come from, best first, if one is installed.
-    east_asian_families: &'static [&'static str],
+    pub east_asian_families: &'static [&'static str],
     /// The characters that no font has.
     in_no_font: BTreeSet<char>,
     /// The characters that the renderer has failed to draw with the font that has them.
@@ -64,10 +64,6 @@ impl Fonts {
             in_no_font,
             failed_to_draw,
         }
-    }
-
-    pub fn east_asian_families(&self) -> &'static [&'static str] {
-        self.east_asian_families
     }
 
     pub fn missing_characters(&self) -> impl Iterator<Item = char> {

@@ -7,7 +7,7 @@ macro_rules! load {
     ($path:literal) => {
         $crate::reference::files::parse(
             $path,
-            include_str!(concat!("../../../../../content/", $path)),
+            include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../content/", $path)),
         )
         .unwrap_or_else(|message| panic!("{message}"))
     };

@@ -24,12 +24,6 @@ impl Story {
         self.element(Syntax::Html, "", image)
     }
 
-    /// Returns the list `<ol slot="steps">`, with one line for each step. The first step has the
-    /// element's own link. `image` is as in [`Story::element_html`].
-    pub fn steps_html(&self, image: impl Fn(usize) -> Option<String>) -> String {
-        self.step_list(Syntax::Html, image)
-    }
-
     /// Returns the element in any syntax. `caption_attributes` go into the caption's tag, and
     /// start with a space. `image` is as in [`Story::element_html`].
     pub fn element(
@@ -54,7 +48,9 @@ impl Story {
         )
     }
 
-    fn step_list(&self, syntax: Syntax, image: impl Fn(usize) -> Option<String>) -> String {
+    /// Returns the list `<ol slot="steps">`, with one line for each step. The first step has the
+    /// element's own link. `image` is as in [`Story::element_html`].
+    pub fn step_list(&self, syntax: Syntax, image: impl Fn(usize) -> Option<String>) -> String {
         let mut html = list_start(self.own_translation()) + "\n";
         let mut previous = &self.steps[0].link;
         for (number, step) in (1..).zip(&self.steps) {

@@ -3,13 +3,15 @@
 //! A story is a list of steps, each a captioned moment in the run that its link identifies.
 //! Consecutive steps with the same link share one computed run, which a [`Figure`] holds.
 
-use super::{EVENTS_PER_SLICE, Problem, ProblemKind, Story, locale, print};
+use super::{Problem, ProblemKind, Story, locale};
 use crate::lessons::{Observed, Step, Unmet};
 use figure::image::{self, BOOK_SIZE, PrintOptions};
 use figure::{Entry, Figure, FocusTarget, Frame, LogLine};
 use machine::Time;
 use params::Link;
+use scene::metrics::without_line_breaks;
 use scene::{Scene, Target};
+use std::collections::BTreeSet;
 
 /// The size of the picture in which a step's highlights are looked for, as on a desktop.
 const PICTURE_SIZE: (f32, f32) = (902.0, 460.0);
@@ -39,7 +41,11 @@ impl ReachedStep<'_> {
     pub fn alt_text(&self) -> String {
         let own = self.step.alt.clone().filter(|alt| !alt.trim().is_empty());
         own.unwrap_or_else(|| {
-            print::unmarked(&figure::alt_text(self.figure, self.view, self.step.question.is_none()))
+            without_line_breaks(&figure::alt_text(
+                self.figure,
+                self.view,
+                self.step.question.is_none(),
+            ))
         })
     }
 }
@@ -95,23 +101,16 @@ impl Story {
                 figure.seek(since);
                 figure.take_log_lines();
                 let view = show(figure, step).map_err(|message| Problem::new(line, message))?;
-                let unshown = self.highlight(figure, step, view).into_iter();
-                problems.extend(unshown.map(|message| Problem {
-                    line,
-                    message,
-                    kind: ProblemKind::Highlight,
-                }));
+                for message in self.highlight(figure, step, view) {
+                    problems.push(Problem { line, message, kind: ProblemKind::Highlight });
+                }
                 self.check_labels(figure, view, &mut problems);
                 let log = figure.take_log_lines();
-                let unmet = step.expect.unmet(Observed { figure, since, log: &log }).into_iter();
-                let problem = |Unmet { message, is_warning }| {
-                    if is_warning {
-                        Problem::warning(line, message)
-                    } else {
-                        Problem::new(line, message)
-                    }
-                };
-                problems.extend(unmet.map(problem));
+                let observed = Observed { figure, since, log: &log };
+                for Unmet { message, is_warning } in step.expect.unmet(observed) {
+                    let kind = if is_warning { ProblemKind::Warning } else { ProblemKind::Error };
+                    problems.push(Problem { line, message, kind });
+                }
                 visit(ReachedStep { number: step_index + 1, step, figure, view, since, log });
                 step_index += 1;
             }
@@ -130,7 +129,7 @@ impl Story {
             return Err(figure::unknown_diagram(entries, &link.diagram));
         };
         let mut figure = entry.open(&entry.link_for_view(link, step.view.as_deref()));
-        while figure.work(EVENTS_PER_SLICE) || figure.work_auxiliary(EVENTS_PER_SLICE) {}
+        while figure.work(image::SLICE) || figure.work_auxiliary(image::SLICE) {}
         let (_, syntax_warnings) = Link::parse(&step.link);
         match syntax_warnings.iter().chain(figure.warnings()).next() {
             Some(warning) => Err(format!("link: {}", warning.message)),
@@ -148,7 +147,7 @@ impl Story {
         ];
         for (key, chosen, valid) in choices {
             if let Some(id) = chosen.into_iter().flatten().find(|id| !valid.contains(id)) {
-                let valid = if valid.is_empty() { "none".to_owned() } else { valid.join(", ") };
+                let valid = listed(&valid);
                 let message = format!("{key}: unknown id {id:?}; the first step's run has {valid}");
                 return Err(Problem::new(self.line_of(key), message));
             }
@@ -188,27 +187,26 @@ impl Story {
                     targets.push(FocusTarget::Focus(target).into());
                 }
                 Some(id) if controls.contains(&id) => {}
-                Some(_) => {
-                    let shown =
-                        if controls.is_empty() { "none".to_owned() } else { controls.join(", ") };
-                    messages.push(format!(
-                        "highlight: {item:?} is not shown; the controls are {shown}"
-                    ));
-                }
+                Some(_) => messages.push(format!(
+                    "highlight: {item:?} is not shown; the controls are {}",
+                    listed(&controls)
+                )),
                 None => undrawn.push(format!("{item:?}")),
             }
         }
         if !undrawn.is_empty() {
-            let mut drawn: Vec<_> = scene.hits.iter().map(|hit| hit.target.as_str()).collect();
-            drawn.sort_unstable();
-            drawn.dedup();
-            let (undrawn, drawn) = (undrawn.join(", "), drawn.join(" "));
+            let drawn: BTreeSet<_> = scene.hits.iter().map(|hit| hit.target.as_str()).collect();
+            let (undrawn, drawn) = (undrawn.join(", "), Vec::from_iter(drawn).join(" "));
             messages
                 .push(format!("highlight: this picture does not have {undrawn}; it has: {drawn}"));
         }
         figure.set_highlights(targets);
         messages
     }
+}
+
+fn listed(ids: &[&str]) -> String {
+    if ids.is_empty() { "none".to_owned() } else { ids.join(", ") }
 }
 
 /// Moves a figure to a step's moment, and returns the step's view.

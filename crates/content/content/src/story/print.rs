@@ -48,12 +48,6 @@ pub fn link_label() -> &'static str {
     tr!("Open the run")
 }
 
-/// Removes the marks at which a picture may wrap a translated text. Pages and books need none.
-#[must_use]
-pub fn unmarked(text: &str) -> String {
-    without_line_breaks(text)
-}
-
 /// Returns a translated label as Markdown in bold.
 #[must_use]
 pub fn bold(label: &str) -> String {
@@ -63,7 +57,7 @@ pub fn bold(label: &str) -> String {
 /// Escapes a translated label that follows other markup on its line, where it cannot start a list.
 #[must_use]
 pub fn label_text(label: &str) -> String {
-    literal(unmarked(label).trim()).replace("\\.", ".")
+    literal(without_line_breaks(label).trim()).replace("\\.", ".")
 }
 
 /// Escapes text so that Markdown renders it literally, without emphasis, links, lists or HTML.

@@ -3,7 +3,7 @@
 //! The files of earlier releases lack the key, and so have version 1. Their links without `v` are
 //! read as `v=1`, and their steps take neither a moment nor a view from a link.
 
-use super::{Problem, deserialize, line_at};
+use super::{Problem, deserialize};
 use serde::Deserialize;
 use toml::{Spanned, Value};
 
@@ -32,6 +32,6 @@ impl Version {
             ),
             _ => "version takes the number 1 or 2, without quotes; write version = 2".to_owned(),
         };
-        Err(Problem::new(line_at(text, version.span().start), message))
+        Err(Problem::at(text, version.span().start, message))
     }
 }

@@ -3,10 +3,10 @@
 //! There are three kinds: LaTeX such as `\beta`, which TOML reads as an escape; empty or repeated
 //! answers; and mistakes in names. A story's names replace ids on screen: `A:Oslo` renames node A.
 
-use super::{EVENTS_PER_SLICE, Problem, Story, line_at};
+use super::{Problem, Story, line_at};
 use crate::lessons::Step;
 use figure::names::{Names, is_label_id};
-use figure::{Entry, Figure, Frame};
+use figure::{Entry, Figure, Frame, image};
 use machine::Time;
 use params::Link;
 use scene::{Item, Scene};
@@ -69,11 +69,8 @@ fn control_character(source: &str, decoded: &str) -> Option<String> {
 
 /// Returns the first item that equals an earlier one.
 fn first_duplicate<'a>(items: &[&'a str]) -> Option<&'a str> {
-    items
-        .iter()
-        .enumerate()
-        .find(|(index, item)| items[..*index].contains(item))
-        .map(|(_, item)| *item)
+    let mut seen = BTreeSet::new();
+    items.iter().copied().find(|item| !seen.insert(*item))
 }
 
 impl Story {
@@ -116,10 +113,8 @@ impl Story {
                 warnings
                     .push(Problem::warning(line, "the question or one of its answers is empty"));
             } else if let Some(answer) = first_duplicate(&answers) {
-                warnings.push(Problem::warning(
-                    line,
-                    format!("question.answers: {answer:?} is repeated"),
-                ));
+                let message = format!("question.answers: {answer:?} is repeated");
+                warnings.push(Problem::warning(line, message));
             }
         }
         warnings
@@ -170,7 +165,7 @@ fn id_advice(id: &str) -> String {
 /// Returns the texts of a run: its event log, the names of its processes, and its pictures and
 /// verdicts at the start, at each step and at the end.
 fn all_text(figure: &mut Figure, steps: &[Step]) -> String {
-    while figure.work(EVENTS_PER_SLICE) {}
+    while figure.work(image::SLICE) {}
     // Playing from the start to the end fills the event log.
     figure.seek(Time::ZERO);
     figure.seek(figure.end());

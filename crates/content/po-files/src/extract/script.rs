@@ -14,12 +14,12 @@ use Token::{Mark, Text, Word};
 
 /// Returns the key of each call of `tr` whose first argument is a literal or a pair of literals.
 #[must_use]
-pub fn script(source: &str) -> Vec<(String, u32)> {
-    let mut lexer = Lexer { chars: source.chars(), line: 1, tokens: Vec::new(), lines: Vec::new() };
+pub fn script(source: &str) -> Vec<String> {
+    let mut lexer = Lexer { chars: source.chars(), tokens: Vec::new() };
     while !lexer.chars.as_str().is_empty() {
         lexer.read_block();
     }
-    let Lexer { tokens, lines, .. } = lexer;
+    let tokens = lexer.tokens;
     let call = |index: usize| {
         let (before, rest) = tokens.split_at(index);
         let [Word(name), Mark('('), arguments @ ..] = rest else { return None };
@@ -28,7 +28,7 @@ pub fn script(source: &str) -> Vec<(String, u32)> {
         if name != "tr" || is_method {
             return None;
         }
-        Some((key(arguments)?, lines[index]))
+        key(arguments)
     };
     (0..tokens.len()).filter_map(call).collect()
 }
@@ -58,55 +58,41 @@ fn key(tokens: &[Token]) -> Option<String> {
 
 struct Lexer<'a> {
     chars: Chars<'a>,
-    line: u32,
     tokens: Vec<Token>,
-    /// The line of each token.
-    lines: Vec<u32>,
 }
 
 impl Lexer<'_> {
-    fn next(&mut self) -> Option<char> {
-        let char = self.chars.next();
-        self.line += u32::from(char == Some('\n'));
-        char
-    }
-
     fn next_if(&mut self, test: impl Fn(char) -> bool) -> Option<char> {
-        if self.chars.as_str().starts_with(test) { self.next() } else { None }
+        if self.chars.as_str().starts_with(test) { self.chars.next() } else { None }
     }
 
     fn skip(&mut self, char: char) -> bool {
         self.next_if(|next| next == char).is_some()
     }
 
-    fn push(&mut self, token: Token) {
-        self.tokens.push(token);
-        self.lines.push(self.line);
-    }
-
     /// Reads code up to and including the first unmatched closing brace.
     fn read_block(&mut self) {
         let is_letter = |char: char| char.is_alphanumeric() || char == '_' || char == '$';
-        while let Some(char) = self.next() {
+        while let Some(char) = self.chars.next() {
             match char {
                 '/' if self.skip('/') => while self.next_if(|char| char != '\n').is_some() {},
                 '/' if self.skip('*') => {
-                    while self.next().is_some_and(|char| !(char == '*' && self.skip('/'))) {}
+                    while self.chars.next().is_some_and(|char| !(char == '*' && self.skip('/'))) {}
                 }
                 '/' if self.expects_value() => self.skip_pattern(),
                 '"' | '\'' | '`' => self.read_string(char),
                 '{' => {
-                    self.push(Mark('{'));
+                    self.tokens.push(Mark('{'));
                     self.read_block();
                 }
-                '}' => return self.push(Mark('}')),
+                '}' => return self.tokens.push(Mark('}')),
                 _ if is_letter(char) => {
                     let rest = std::iter::from_fn(|| self.next_if(is_letter));
                     let word = [char].into_iter().chain(rest).collect();
-                    self.push(Word(word));
+                    self.tokens.push(Word(word));
                 }
                 _ if char.is_whitespace() => {}
-                _ => self.push(Mark(char)),
+                _ => self.tokens.push(Mark(char)),
             }
         }
     }
@@ -124,38 +110,38 @@ impl Lexer<'_> {
         let mut is_in_class = false;
         while let Some(char) = self.next_if(|char| char != '\n') {
             match char {
-                '\\' => _ = self.next(),
+                '\\' => _ = self.chars.next(),
                 '[' | ']' => is_in_class = char == '[',
                 '/' if !is_in_class => break,
                 _ => {}
             }
         }
-        self.push(Word(String::new()));
+        self.tokens.push(Word(String::new()));
     }
 
     fn read_string(&mut self, quote: char) {
         let (mut text, mut is_literal) = (String::new(), true);
-        while let Some(char) = self.next().filter(|char| *char != quote) {
+        while let Some(char) = self.chars.next().filter(|char| *char != quote) {
             match char {
                 '\\' => text.extend(self.read_escape()),
                 '$' if quote == '`' && self.skip('{') => {
                     is_literal = false;
-                    self.push(Mark('{'));
+                    self.tokens.push(Mark('{'));
                     self.read_block();
                 }
                 _ => text.push(char),
             }
         }
-        self.push(if is_literal { Text(text) } else { Word(String::new()) });
+        self.tokens.push(if is_literal { Text(text) } else { Word(String::new()) });
     }
 
     fn read_escape(&mut self) -> Option<char> {
-        let digits: String = match self.next()? {
+        let digits: String = match self.chars.next()? {
             'n' => return Some('\n'),
             't' => return Some('\t'),
             '\n' => return None,
             'u' if self.skip('{') => {
-                std::iter::from_fn(|| self.next()).take_while(|char| *char != '}').collect()
+                std::iter::from_fn(|| self.chars.next()).take_while(|char| *char != '}').collect()
             }
             'u' => self.chars.by_ref().take(4).collect(),
             'x' => self.chars.by_ref().take(2).collect(),

@@ -1,4 +1,4 @@
-//! Finds the figures whose last picture no claim describes. The chapter's tests allow none.
+//! Finds the figures whose last picture no claim describes. The chapter may have none.
 //!
 //! A claim without `t` is checked at the end of the run, but a figure may rest long before that. Its
 //! text can then promise a result that the reader never sees.
@@ -9,14 +9,14 @@ use crate::error::BlockError;
 use crate::run::{Run, Runs};
 use crate::{expansion, markdown, statements};
 use machine::Time;
+use std::fs;
 
 /// Returns an error for each figure that plays, unless it has a claim `with t=…` at the moment on
 /// which it rests, and that claim is false at the start of the run.
 ///
 /// Every block must begin with a link, and gets all [`BOOK_SWITCHES`]. Only [`expand`](crate::expand)
 /// checks that the claims are true.
-#[must_use]
-pub fn unclaimed_endings(chapter: &str) -> Vec<BlockError> {
+fn unclaimed_endings(chapter: &str) -> Vec<BlockError> {
     let blocks = expansion::blocks(markdown::parser(chapter, true)).into_iter();
     blocks
         .filter_map(|(range, body)| check(&body, markdown::line_at(chapter, range.start) + 1).err())
@@ -68,25 +68,43 @@ fn resting_moment(block: &Block, run: &Run) -> Result<Time, String> {
     Ok(run.figure.opened().moment.map_or(Time::MAX, Time::us).min(run.figure.end()))
 }
 
-#[cfg(test)]
-mod tests {
-    use super::unclaimed_endings;
+#[test]
+fn a_figure_that_plays_needs_a_claim_about_a_change_at_its_resting_moment() {
+    let link = "cap?nodes=1&stored=on&clients=2&pace=manual&part=none&ev=ic1-1@1,ic2-0@1.1&t=1.2";
+    for (option, is_enough) in [
+        ("expect = \"with t=1.2s: event: read node=c2 value=2\"", true),
+        ("transport = \"none\"", true),
+        ("expect = \"event: read node=c2 value=2\"", false),
+        ("expect = \"with t=1.3s: event: read node=c2 value=2\"", false),
+        ("expect = \"with t=1.2s&lat=5ms: event: read node=c2 value=2\"", false),
+        ("expect = \"with t=1.2s: metric stale: = 0\"", false),
+    ] {
+        let errors = unclaimed_endings(&format!("```bivalent\n{link}\nbare\n{option}\n```\n"));
+        assert_eq!(errors.is_empty(), is_enough, "{option}");
+        assert!(errors.iter().all(|it| it.line == 2 && it.message.contains("rests at 1.2 s")));
+    }
+}
 
-    #[test]
-    fn a_figure_that_plays_needs_a_claim_about_a_change_at_its_resting_moment() {
-        let link =
-            "cap?nodes=1&stored=on&clients=2&pace=manual&part=none&ev=ic1-1@1,ic2-0@1.1&t=1.2";
-        for (option, is_enough) in [
-            ("expect = \"with t=1.2s: event: read node=c2 value=2\"", true),
-            ("transport = \"none\"", true),
-            ("expect = \"event: read node=c2 value=2\"", false),
-            ("expect = \"with t=1.3s: event: read node=c2 value=2\"", false),
-            ("expect = \"with t=1.2s&lat=5ms: event: read node=c2 value=2\"", false),
-            ("expect = \"with t=1.2s: metric stale: = 0\"", false),
-        ] {
-            let errors = unclaimed_endings(&format!("```bivalent\n{link}\nbare\n{option}\n```\n"));
-            assert_eq!(errors.is_empty(), is_enough, "{option}");
-            assert!(errors.iter().all(|it| it.line == 2 && it.message.contains("rests at 1.2 s")));
+/// The test `every_expectation_of_the_chapter_is_met` checks that these claims are true.
+#[test]
+fn every_figure_that_plays_ends_on_a_claim() {
+    // These figures play an auxiliary run, which no claim can see, next to a result that is constant.
+    let constant = ["evidence-cost?example=none&life=10s&", "layers?async=off&from=cap&"];
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../content/chapter");
+    let read = |file: &str| fs::read_to_string(format!("{folder}/{file}")).expect(file);
+    let summary = read("SUMMARY.md");
+    let files: Vec<_> = summary.split(['(', ')']).filter(|it| it.ends_with(".md")).collect();
+    assert!(!files.is_empty());
+    let mut unclaimed = Vec::new();
+    for file in files {
+        let text = read(file);
+        for error in unclaimed_endings(&text) {
+            let link = text.lines().nth(error.line - 1).unwrap_or_default();
+            let is_constant = constant.iter().any(|start| link.starts_with(start));
+            if !(is_constant && error.message.ends_with("already holds at the start")) {
+                unclaimed.push(format!("{file}:{}: {}", error.line, error.message));
+            }
         }
     }
+    assert!(unclaimed.is_empty(), "{}", unclaimed.join("\n"));
 }
