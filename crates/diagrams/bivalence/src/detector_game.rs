@@ -11,8 +11,8 @@
 //! the trait methods. The game stores the first configuration that it finds for each key.
 
 use super::execution::Execution;
-use super::fault_model::{FaultModel, FaultModelView, ProcessState};
-use super::game::{Delivery, Game, PROCESSES, Payload, detector};
+use super::fault_model::{FaultModel, ProcessState};
+use super::game::{Delivery, Game, PROCESSES, Payload, detector, nodes};
 use super::protocol::{Msg, Protocol, ProtocolView, message_disposition, suspicion};
 
 use machine::{Effect, Effects, Event, Machine, NodeId};
@@ -133,7 +133,7 @@ impl DetectorGame {
         let mut events: Vec<ProcessEvent> =
             deliverable.copied().map(ProcessEvent::Deliver).collect();
         let trusted = self.trusted();
-        for node in (0..PROCESSES).map(NodeId) {
+        for node in nodes() {
             let Some(state) = config.state(node) else { continue };
             let coordinator = self.machine().inner.coordinator(state.round());
             let is_trusted = config.accurate && Some(coordinator) == trusted;
@@ -267,7 +267,7 @@ impl Model for DetectorGame {
             let mut config =
                 Config { processes: Vec::new(), messages: Vec::new(), accurate: false };
             let mut sent = Vec::new();
-            for node in (0..PROCESSES).map(NodeId) {
+            for node in nodes() {
                 let mut effects = Effects::default();
                 config.processes.push(machine.boot(node, Default::default(), &mut effects));
                 sent.push((node, effects));
@@ -357,17 +357,13 @@ impl Game for DetectorGame {
     }
 
     fn trusted(&self) -> Option<NodeId> {
-        (0..PROCESSES).map(NodeId).find(|node| Some(*node) != self.dead)
+        nodes().find(|node| Some(*node) != self.dead)
     }
 
     fn start(&self, inputs: u32) -> Execution {
         let inner = Protocol::ChandraToueg(self.starts[inputs as usize].inner.clone());
         let machine = FaultModel { inner, synchronous: None, dead: self.dead };
-        Execution::start(
-            machine,
-            FaultModelView(ProtocolView::ChandraToueg),
-            usize::from(PROCESSES),
-        )
+        Execution::start(machine, ProtocolView::ChandraToueg, usize::from(PROCESSES))
     }
 }
 

@@ -1,42 +1,35 @@
-//! The `Diagram` implementation of the undecided run, and its view state.
+//! The part of the diagram with the games of three processes, and its view state.
 //!
 //! The run exists only once the search of the state graph is complete. Until then,
 //! [`Schedule::played`] is `None`, and most methods return nothing. One second of playback is one
 //! delivery, also called a *step*.
 
-use super::ENTRY;
 use super::draw::{ExplanationTab, LEVELS, Picture, TreeRegion};
 use super::finding::{RunOutcome, Searching};
 use super::motion::Motion;
-use super::order::{Settings, Staging};
+use super::order::Settings;
 use super::painting::{Paint, Rules};
-use super::params::{CoinRule, Params, Player, Protocol};
-use super::play::{self, ScheduleInput, UserChoice};
-use super::probability::UndecidedCurves;
+use super::params::{CoinRule, Protocol};
+use super::play::{self, UserChoice};
 use super::puzzle::Puzzle;
 use super::report::ReportInput;
-use super::rival::{self, Chain, Orders};
-use super::schedule::{Schedule, ScheduleNotation, step_of};
+use super::rival::{Chain, Claims, Orders};
+use super::schedule::{Schedule, step_of};
 use super::snapshot::{Endpoints, Snapshot};
 use super::target::BivalenceTarget;
-use super::tasks::TaskChecker;
+use super::text;
 use super::wall::{PaintedWall, Wall, WallKind};
-use super::{target, text};
-use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
-use figure::fingerprint::Fingerprint;
+use figure::diagram::TimeJump;
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::run::Run as _;
 use figure::sketch::{Detail, Sketch};
 use figure::{
-    Account, Action, Cue, Entry, Frame, LogLine, Mark, Metric, Objects, TextAlternative, Verdict,
+    Account, Action, Cue, Frame, LogLine, Mark, Metric, Objects, TextAlternative, Verdict,
 };
 use i18n::tr;
 use machine::Time;
 use params::Warning;
 use scene::{Color, Glide, Playback, Point, Scene, Style, Target};
-
-/// The approximate cost, in simulator events, of one random run for the probability curves.
-const EVENTS_PER_MEASURED_RUN: u32 = 500;
 
 /// The range of [`ViewState::levels`].
 const LEVELS_MIN: u32 = 3;
@@ -65,12 +58,23 @@ struct ViewState {
     picked: Option<(u32, Endpoints)>,
 }
 
+/// A game up to one time.
+#[derive(Clone, Copy)]
+pub struct GameAt<'a> {
+    /// The settings.
+    pub params: &'a Settings,
+    /// The run.
+    pub run: &'a Schedule,
+    /// The time.
+    pub now: Time,
+}
+
 /// Returns the puzzle that the link shows, if it shows one.
-fn puzzle<'a>(at: RunAt<'a, Bivalence>) -> Option<Box<dyn Puzzle + 'a>> {
+fn puzzle(at: GameAt<'_>) -> Option<Box<dyn Puzzle + '_>> {
     let paintings = &at.params.texts.paint;
     match at.params.texts.proof? {
-        ExplanationTab::Starts => Some(rival::puzzle(Chain::Starts, paintings)),
-        ExplanationTab::Column => Some(rival::puzzle(Chain::Column, paintings)),
+        ExplanationTab::Starts => Some(Box::new(Claims::new(Chain::Starts, paintings))),
+        ExplanationTab::Column => Some(Box::new(Claims::new(Chain::Column, paintings))),
         ExplanationTab::Orders => Some(Box::new(Orders::new()?)),
         ExplanationTab::Wall(_) => {
             Some(Box::new(PaintedWall::new(at.run.wall.as_ref()?, paintings)))
@@ -95,6 +99,24 @@ fn fit_paintings(settings: &mut Settings) -> Option<Warning> {
     settings.texts.paint.fit(rules, runs)
 }
 
+/// Fits the paintings to the puzzle. Disables clocks if the coin is revealed early, because that
+/// graph is too large to search.
+pub fn normalize(settings: &mut Settings) -> Vec<Warning> {
+    let mut warnings: Vec<_> = fit_paintings(settings).into_iter().collect();
+    let params = &mut settings.values;
+    let is_too_large =
+        params.protocol == Protocol::BenOr && params.toss == CoinRule::Early && params.clocks;
+    if !is_too_large {
+        return warnings;
+    }
+    params.clocks = false;
+    let message =
+        tr!("Timeouts are switched off, because with a coin that is revealed early they \
+                       produce too many states to search.");
+    warnings.push(Warning::adjustment("clocks", message));
+    warnings
+}
+
 impl Bivalence {
     /// Returns the moment to draw. After a click or a single step, it glides to the playhead.
     fn motion(&mut self, now: Time, end: Time, glide: Glide) -> Motion {
@@ -114,95 +136,14 @@ impl Bivalence {
         }))
     }
 
-    fn report_input<'a>(&'a self, at: RunAt<'a, Self>) -> Option<ReportInput<'a>> {
-        let played = at.run.played()?;
-        Some(ReportInput {
-            state_graph: &at.run.state_graph,
-            params: &at.params.values,
-            run: &played.run,
-            curves: played.curves.as_ref(),
-            snapshot: &self.snapshot,
-            now: step_of(at.now),
-        })
-    }
-
-    fn target_context<'a>(&'a self, at: RunAt<'a, Self>) -> Option<target::TargetContext<'a>> {
-        let run = &at.run.played()?.run;
-        Some(target::TargetContext {
-            state_graph: &at.run.state_graph,
-            run,
-            snapshot: &self.snapshot,
-        })
-    }
-}
-
-impl Diagram for Bivalence {
-    const ENTRY: &'static Entry = &ENTRY;
-    type Params = Settings;
-    type Run = Schedule;
-
-    fn notation(_params: &Settings) -> ScheduleNotation {
-        ScheduleNotation
-    }
-
-    fn build_run(plan: RunPlan<'_, Self>) -> Schedule {
-        Schedule::open(plan.params, plan.inputs)
-    }
-
-    fn rebuild_run(plan: RunPlan<'_, Self>, run: &mut Schedule) {
-        run.change(plan.params, plan.inputs);
-    }
-
-    fn fingerprint(_params: &Settings, run: &Schedule) -> Fingerprint {
-        run.fingerprint()
-    }
-
-    fn new(_params: &Settings) -> Self {
+    /// Creates the view before any run.
+    pub fn new() -> Self {
         let view = ViewState { levels: LEVELS, siblings: true, tab: None, picked: None };
         Self { snapshot: Snapshot::default(), view, tree: None, reached_step: None }
     }
 
-    /// Disables clocks if the coin is revealed early, because that graph is too large to search.
-    fn normalize(settings: &mut Settings) -> Vec<Warning> {
-        let mut warnings: Vec<_> = fit_paintings(settings).into_iter().collect();
-        let params = &mut settings.values;
-        let is_too_large =
-            params.protocol == Protocol::BenOr && params.toss == CoinRule::Early && params.clocks;
-        if !is_too_large {
-            return warnings;
-        }
-        params.clocks = false;
-        let message =
-            tr!("Timeouts are switched off, because with a coin that is revealed early they \
-                       produce too many states to search.");
-        warnings.push(Warning::adjustment("clocks", message));
-        warnings
-    }
-
-    /// Leaves a wall when the reader moves a control, because no control affects a wall.
-    fn follow_control(before: &Settings, after: &mut Settings) {
-        if after.texts.wall().is_some() && after.values != before.values {
-            after.texts = Staging::default();
-        }
-    }
-
-    /// Discards the user's choices when the game changes, because they may be impossible in it.
-    fn preserved_on_change(before: &Settings, after: &Settings) -> Preserved {
-        let game = |params: &Params| {
-            let Params { protocol, toss, crashed, clocks, .. } = *params;
-            // A seed that decides nothing must not discard the reader's deliveries.
-            let is_random = params.player != Player::User || params.has_coin_or_oracle();
-            let seed = is_random.then_some(params.seed);
-            (protocol, toss, crashed, clocks, seed, params.inputs, params.player)
-        };
-        if game(&before.values) == game(&after.values) && before.texts.order == after.texts.order {
-            Preserved::Inputs
-        } else {
-            Preserved::Nothing
-        }
-    }
-
-    fn sync_to_playhead(&mut self, settings: &Settings, run: &mut Schedule) {
+    /// Takes the snapshot at the playhead.
+    pub fn sync_to_playhead(&mut self, settings: &Settings, run: &mut Schedule) {
         let step = run.step_now();
         self.view.picked = self.view.picked.filter(|(picked_step, _)| *picked_step == step);
         let picked = self.view.picked.map(|(_, endpoints)| endpoints);
@@ -220,19 +161,8 @@ impl Diagram for Bivalence {
         }
     }
 
-    /// Computes the probability curves, a few runs at a time. Returns true if more work remains.
-    fn work_auxiliary(&mut self, _params: &Settings, run: &mut Schedule, events: u32) -> bool {
-        let Some((state_graph, played, params)) = run.parts() else { return false };
-        if played.curves.is_none() {
-            played.curves = UndecidedCurves::of(state_graph, &played.reachable, params);
-        }
-        played.curves.as_mut().is_some_and(|curves| {
-            curves.measure(state_graph, params, events.div_ceil(EVENTS_PER_MEASURED_RUN) as usize)
-        })
-    }
-
     /// Applies a view command: `at:3`, `why:12`, `lens:diamond`, `levels:more` or `siblings`.
-    fn change_view(&mut self, run: &mut Schedule, code: &str) -> Result<(), String> {
+    pub fn change_view(&mut self, run: &mut Schedule, code: &str) -> Result<(), String> {
         let (command, argument) = code.split_once(':').unwrap_or((code, ""));
         let view = &mut self.view;
         match (command, argument) {
@@ -252,16 +182,14 @@ impl Diagram for Bivalence {
         Ok(())
     }
 
-    fn on_intervention(&mut self) {
+    /// Forgets the view state that belongs to the run before the user's choice.
+    pub fn on_intervention(&mut self) {
         self.view.picked = None;
         self.reached_step = None;
     }
 
-    fn intervention_label(_params: &Settings, input: &ScheduleInput) -> String {
-        text::choice(input.choice)
-    }
-
-    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, play: Playback<'_>, into: &mut Scene) {
+    /// Draws the puzzle, the placeholder or the run.
+    pub fn draw(&mut self, at: GameAt<'_>, frame: Frame, play: Playback<'_>, into: &mut Scene) {
         if let Some(puzzle) = puzzle(at) {
             into.rect(into.bounds(), 0.0, Style::fill(Color::Surface));
             return puzzle.draw(into.bounds(), play.glide, into);
@@ -292,35 +220,39 @@ impl Diagram for Bivalence {
         };
         self.tree = picture.draw(frame, into);
     }
-
-    /// Marks the deliveries that the user chose, but not those delegated to a scheduler.
-    fn intervention_marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
-        self.report_input(at).map_or_else(Vec::new, |report| report.user_marks())
-    }
-
-    fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
-        if let Some(puzzle) = puzzle(at) {
-            return Box::new(puzzle);
-        }
-        match self.report_input(at) {
-            Some(report) => Box::new(RunOutcome::new(report)),
-            None => Box::new(Searching),
-        }
-    }
-
-    fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
-        Box::new(Query { diagram: self, at })
-    }
-
-    fn objects<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Objects + 'a> {
-        Box::new(Query { diagram: self, at })
-    }
 }
 
 /// The diagram together with its run up to one time, which answers a figure's questions.
-struct Query<'a> {
-    diagram: &'a Bivalence,
-    at: RunAt<'a, Bivalence>,
+pub struct Query<'a> {
+    /// The snapshot and the view settings.
+    pub diagram: &'a Bivalence,
+    /// The run.
+    pub at: GameAt<'a>,
+}
+
+impl<'a> Query<'a> {
+    /// Returns the data of the run, once the search is complete.
+    pub fn report(&self) -> Option<ReportInput<'a>> {
+        let GameAt { params, run, now } = self.at;
+        let played = run.played()?;
+        Some(ReportInput {
+            state_graph: &run.state_graph,
+            params: &params.values,
+            run: &played.run,
+            curves: played.curves.as_ref(),
+            snapshot: &self.diagram.snapshot,
+            now: step_of(now),
+        })
+    }
+
+    /// Returns the result of the puzzle, or else that of the run.
+    pub fn outcome(&self) -> Box<dyn figure::Outcome + 'a> {
+        match (puzzle(self.at), self.report()) {
+            (Some(puzzle), _) => Box::new(puzzle),
+            (None, Some(report)) => Box::new(RunOutcome::new(report)),
+            (None, None) => Box::new(Searching),
+        }
+    }
 }
 
 impl Account for Query<'_> {
@@ -328,67 +260,51 @@ impl Account for Query<'_> {
         if let Some(puzzle) = puzzle(self.at) {
             return puzzle.verdicts();
         }
-        self.diagram.report_input(self.at).map_or_else(Vec::new, |report| report.verdicts())
+        self.report().map_or_else(Vec::new, |report| report.verdicts())
     }
 
     fn metrics(&self) -> Vec<Metric> {
         if let Some(puzzle) = puzzle(self.at) {
             return puzzle.metrics();
         }
-        self.diagram.report_input(self.at).map_or_else(Vec::new, |report| report.metrics())
+        self.report().map_or_else(Vec::new, |report| report.metrics())
     }
 
     fn tasks(&self) -> Vec<(&'static str, bool)> {
-        let at = self.at;
-        let Some(played) = at.run.played() else { return Vec::new() };
-        let now = step_of(at.now);
-        let tasks = TaskChecker {
-            state_graph: &at.run.state_graph,
-            params: &at.params.values,
-            run: &played.run,
-            now,
-        };
-        let has_user_choices = at.run.choice_count() > 0;
-        tasks.all().map(|(id, done)| (id, has_user_choices && done)).to_vec()
+        let Some(report) = self.report() else { return Vec::new() };
+        let has_user_choices = !self.at.run.inputs().is_empty();
+        report.tasks().map(|(id, done)| (id, has_user_choices && done)).to_vec()
     }
 
     fn text_alternative(&self) -> TextAlternative {
         if let Some(puzzle) = puzzle(self.at) {
             return puzzle.text_alternative();
         }
-        let alternative = |played: &super::schedule::PlayedRun| {
-            super::text_alternative::text_alternative(
-                (&played.run, &self.at.params.values),
-                &self.diagram.snapshot,
-                played.curves.as_ref(),
-            )
-        };
-        self.at.run.played().map_or_else(TextAlternative::default, alternative)
+        self.report().map_or_default(|report| report.text_alternative())
     }
 
     fn narrate(&self) -> Vec<Cue> {
         let skips_laps = self.at.params.texts.proof.is_none();
-        self.diagram.report_input(self.at).map_or_else(Vec::new, |it| it.narration(skips_laps))
+        self.report().map_or_else(Vec::new, |it| it.narration(skips_laps))
     }
 
     fn sketch(&self, _detail: Detail) -> Option<Sketch> {
-        Some(self.diagram.report_input(self.at)?.sketch())
+        Some(self.report()?.sketch())
     }
 
     fn knowledge(&self, node: &str) -> Result<Knowledge, Incomparable> {
-        let report = self.diagram.report_input(self.at).ok_or(Incomparable::NoRecord)?;
+        let report = self.report().ok_or(Incomparable::NoRecord)?;
         super::knowledge::knowledge(report.params, report.run, node, report.now)
     }
 
     fn marks(&self) -> Vec<Mark> {
-        self.diagram.report_input(self.at).map_or_else(Vec::new, |report| report.marks())
+        self.report().map_or_else(Vec::new, |report| report.marks())
     }
 
     fn log_lines(&self, (from, to): (Time, Time)) -> Vec<LogLine> {
-        let at = self.at;
-        let Some(played) = at.run.played() else { return Vec::new() };
+        let Some(ReportInput { state_graph, run, .. }) = self.report() else { return Vec::new() };
         let turn = |step| {
-            let line = text::turn(&at.run.state_graph, &played.run, step);
+            let line = text::turn(state_graph, run, step);
             LogLine::new(Time::s(u64::from(step) + 1), line)
         };
         (step_of(from)..step_of(to)).map(turn).collect()
@@ -396,22 +312,19 @@ impl Account for Query<'_> {
 
     fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
         figure::linking::EXPORTS.require();
-        let at = self.at;
-        if let Some(played) = at.run.played() {
-            super::trace::trace(&at.run.state_graph, &played.run, each);
+        if let Some(report) = self.report() {
+            super::trace::trace(report.state_graph, report.run, each);
         }
     }
 }
 
 impl Objects for Query<'_> {
     fn describe(&self, target: &Target) -> Option<String> {
-        self.diagram.target_context(self.at)?.describe(target)
+        self.report()?.describe(target)
     }
 
     fn related_targets(&self, target: &Target) -> Vec<Target> {
-        self.diagram
-            .target_context(self.at)
-            .map_or_else(Vec::new, |context| context.related(target))
+        self.report().map_or_else(Vec::new, |report| report.related(target))
     }
 
     fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {

@@ -3,9 +3,10 @@
 //! The state graph merges equivalent configurations and renumbers rounds. The process states and
 //! messages that the user sees therefore come from this execution.
 
-use super::fault_model::{FaultModel, FaultModelView, ProcessState, RunningProcess};
+use super::fault_model::{FaultModel, ProcessState, RunningProcess};
 use super::game::{Delivery, PROCESSES, Payload, suspected};
 use super::protocol::{Disk, Msg, Protocol, ProtocolView, State};
+use super::snapshot::Endpoints;
 use machine::{Effect, Effects, Event, Machine, NodeId};
 use model_checker::{Disposition, View};
 use protocols::consensus::{Bit, Note};
@@ -48,14 +49,11 @@ pub struct PendingMessage {
     pub is_ready: bool,
 }
 
-/// A message in the network. [`PendingMessage`] is its form for display.
-#[derive(Clone)]
-struct InFlight {
-    id: u32,
-    from: NodeId,
-    to: NodeId,
-    msg: Msg,
-    sent_step: u32,
+impl PendingMessage {
+    /// Returns the receiver and the sender.
+    pub fn pair(&self) -> Endpoints {
+        (self.to, self.from)
+    }
 }
 
 /// An input that a process's state machine has received.
@@ -78,10 +76,10 @@ pub enum Observed {
 #[derive(Clone)]
 pub struct Execution {
     machine: FaultModel<Protocol>,
-    view: FaultModelView<ProtocolView>,
+    view: ProtocolView,
     states: Vec<ProcessState<Protocol>>,
     /// The messages in flight, oldest first.
-    messages: Vec<InFlight>,
+    messages: Vec<PendingMessage>,
     next_id: u32,
     notes: Vec<(NodeId, Note)>,
     /// The process whose inputs are recorded, if any.
@@ -91,15 +89,10 @@ pub struct Execution {
 
 impl Execution {
     /// Boots all processes.
-    pub fn start(
-        machine: FaultModel<Protocol>,
-        view: FaultModelView<ProtocolView>,
-        nodes: usize,
-    ) -> Self {
+    pub fn start(machine: FaultModel<Protocol>, view: ProtocolView, nodes: usize) -> Self {
         let mut execution = Self {
             view,
             states: Vec::new(),
-
             messages: Vec::new(),
             next_id: 0,
             notes: Vec::new(),
@@ -131,31 +124,22 @@ impl Execution {
         self.observed.extend((self.observer == Some(node)).then(input));
     }
 
-    /// Returns true if the receiver would process the message now rather than in a later phase.
-    fn is_ready(&self, InFlight { from, to, msg, .. }: &InFlight) -> bool {
-        self.view.disposition(*to, &self.states[to.index()], *from, msg) == Disposition::Now
-    }
-
     /// Returns the index of the message that a delivery of the graph refers to.
     ///
     /// That is the ready message with the delivery's payload, once its round is lowered by `shift`.
     /// If the graph numbers rounds in another way and no payload matches, it is the first ready
     /// message between the same two nodes.
     pub fn find(&self, delivery: &Delivery, shift: u32) -> Option<usize> {
-        let same_endpoints =
-            |message: &InFlight| (message.from, message.to) == (delivery.from, delivery.to);
         let same_payload = self.messages.iter().position(|message| {
-            let mut shifted = message.msg.clone();
+            let mut shifted = message.payload.clone();
             if shift > 0 {
                 self.view.shift(&mut shifted, shift);
             }
-            same_endpoints(message) && Payload::Message(shifted) == delivery.payload
+            message.pair() == delivery.pair() && Payload::Message(shifted) == delivery.payload
         });
-        same_payload.filter(|index| self.is_ready(&self.messages[*index])).or_else(|| {
-            self.messages
-                .iter()
-                .position(|message| same_endpoints(message) && self.is_ready(message))
-        })
+        let first_ready =
+            || self.messages.iter().position(|it| it.is_ready && it.pair() == delivery.pair());
+        same_payload.filter(|index| self.messages[*index].is_ready).or_else(first_ready)
     }
 
     /// Makes a process suspect the coordinator that it is waiting for.
@@ -170,7 +154,7 @@ impl Execution {
         }
     }
 
-    /// Applies the effects of a step, and drops obsolete messages, whose delivery changes nothing.
+    /// Applies the effects of a step, marks the ready messages, and drops the obsolete ones.
     /// A coin toss is answered at once with `coin_outcome`, which can cause further effects.
     fn apply_effects(
         &mut self,
@@ -183,13 +167,15 @@ impl Execution {
         while !effects.is_empty() {
             for effect in std::mem::take(&mut effects) {
                 match effect {
-                    Effect::Send { to, msg } => {
-                        self.messages.push(InFlight {
-                            id: self.next_id,
-                            from: me,
+                    Effect::Send { to, msg: payload } => {
+                        let (id, from, since) = (self.next_id, me, step);
+                        self.messages.push(PendingMessage {
+                            id,
+                            from,
                             to,
-                            msg,
-                            sent_step: step,
+                            payload,
+                            since,
+                            is_ready: false,
                         });
                         self.next_id += 1;
                     }
@@ -205,11 +191,13 @@ impl Execution {
                 }
             }
         }
-        let (view, states) = (&self.view, &self.states);
-        self.messages.retain(|InFlight { from, to, msg, .. }| {
+        self.messages.retain_mut(|message| {
             // During `start`, the receiver may not have booted yet.
-            let state = states.get(to.index());
-            state.is_none_or(|state| view.disposition(*to, state, *from, msg) != Disposition::Never)
+            let Some(state) = self.states.get(message.to.index()) else { return true };
+            let disposition =
+                self.view.disposition(message.to, state, message.from, &message.payload);
+            message.is_ready = disposition == Disposition::Now;
+            disposition != Disposition::Never
         });
     }
 
@@ -231,18 +219,19 @@ impl Execution {
             return self.suspect(delivery.to, step);
         }
         let Some(index) = self.find(delivery, shift) else { return };
-        let InFlight { from, to, msg, .. } = self.messages.remove(index);
-        self.receive((to, from), msg, delivery.outcome, step);
+        let message = self.messages.remove(index);
+        self.receive(message, delivery.outcome, step);
     }
 
     /// Delivers a given message, which may be obsolete.
     pub fn deliver_exactly(&mut self, message: &PendingMessage, coin_outcome: u32, step: u32) {
         self.notes.clear();
         self.messages.retain(|other| other.id != message.id);
-        self.receive((message.to, message.from), message.payload.clone(), coin_outcome, step);
+        self.receive(message.clone(), coin_outcome, step);
     }
 
-    fn receive(&mut self, (to, from): (NodeId, NodeId), msg: Msg, coin_outcome: u32, step: u32) {
+    fn receive(&mut self, message: PendingMessage, coin_outcome: u32, step: u32) {
+        let PendingMessage { from, to, payload: msg, .. } = message;
         self.record(to, || Observed::Message(from, msg.clone()));
         let mut out = Effects::default();
         let state = &mut self.states[to.index()];
@@ -267,15 +256,7 @@ impl Execution {
 
     /// Returns the messages that can still be processed, oldest first.
     pub fn messages(&self) -> Vec<PendingMessage> {
-        let pending = |message: &InFlight| PendingMessage {
-            id: message.id,
-            from: message.from,
-            to: message.to,
-            payload: message.msg.clone(),
-            since: message.sent_step,
-            is_ready: self.is_ready(message),
-        };
-        self.messages.iter().map(pending).collect()
+        self.messages.clone()
     }
 
     /// Returns the notes that the processes emitted in the last step.
@@ -288,11 +269,8 @@ impl Execution {
         let mut hasher = machine::StableHasher::default();
         self.states.hash(&mut hasher);
         // No process can observe the order of this list, so it must not affect the hash.
-        let mut messages: Vec<_> = self
-            .messages
-            .iter()
-            .map(|message| (message.from, message.to, &message.msg, message.sent_step))
-            .collect();
+        let mut messages: Vec<_> =
+            self.messages.iter().map(|it| (it.from, it.to, &it.payload, it.since)).collect();
         machine::sort(&mut messages);
         messages.hash(&mut hasher);
         hasher.finish()

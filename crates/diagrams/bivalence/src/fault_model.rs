@@ -2,7 +2,6 @@
 //! can have clocks that eventually become reliable.
 
 use machine::{Effect, Effects, Event, Machine, NodeId, Time};
-use model_checker::{Disposition, View};
 
 /// A state machine with an optional initial crash and optional clocks. The `dead` process never
 /// takes a step.
@@ -94,59 +93,6 @@ impl<M: Machine> Machine for FaultModel<M> {
 
     fn crash(&self, state: Self::State) -> M::Disk {
         state.map_or_default(|alive| self.inner.crash(alive.state))
-    }
-}
-
-/// The wrapped machine's view for the model checker. The crashed process receives nothing and
-/// decides nothing.
-#[derive(Clone)]
-pub struct FaultModelView<V>(pub V);
-
-impl<M: Machine, V: View<M>> View<FaultModel<M>> for FaultModelView<V> {
-    fn steps_read_inputs(&self) -> bool {
-        self.0.steps_read_inputs()
-    }
-
-    fn disposition(
-        &self,
-        me: NodeId,
-        state: &ProcessState<M>,
-        from: NodeId,
-        msg: &M::Msg,
-    ) -> Disposition {
-        state
-            .as_ref()
-            .map_or(Disposition::Never, |alive| self.0.disposition(me, &alive.state, from, msg))
-    }
-
-    fn round(&self, state: &ProcessState<M>) -> Option<u32> {
-        self.0.round(&state.as_ref()?.state)
-    }
-
-    fn period(&self) -> u32 {
-        self.0.period()
-    }
-
-    fn canonical(&self, state: &mut ProcessState<M>, rounds: u32) {
-        if let Some(alive) = state {
-            self.0.canonical(&mut alive.state, rounds);
-        }
-    }
-
-    fn shift(&self, msg: &mut M::Msg, rounds: u32) {
-        self.0.shift(msg, rounds);
-    }
-
-    fn decided(&self, me: NodeId, state: &ProcessState<M>) -> Option<u8> {
-        self.0.decided(me, &state.as_ref()?.state)
-    }
-
-    fn may_end(&self, me: NodeId, state: &ProcessState<M>) -> bool {
-        state.as_ref().is_none_or(|alive| self.0.may_end(me, &alive.state))
-    }
-
-    fn describe_message(&self, msg: &M::Msg) -> String {
-        self.0.describe_message(msg)
     }
 }
 

@@ -49,7 +49,7 @@ impl StateGraph {
         moves.retain(|it| it.edges.len() == 1 && !receivers.contains(&it.delivery.to));
         let rivals = moves.iter().filter(|it| it.delivery.to == moves[0].delivery.to);
         let children = rivals.rev().take(CHILDREN_MAX).map(|it| {
-            let (to, from) = (it.delivery.to, it.delivery.from);
+            let (to, from) = it.delivery.pair();
             ((to, from), self.futures(it.edges[0].to, &[receivers, &[to]].concat()))
         });
         Future { children: children.collect(), status: self.status(state) }
@@ -79,7 +79,7 @@ impl StateGraph {
             if (repeats_state && !turn.is_ignored()) || moments.len() as u64 > WAIT_MAX {
                 break;
             }
-            reached_by = Some(((turn.delivery.to, turn.delivery.from), letter));
+            reached_by = Some((turn.delivery.pair(), letter));
         }
         moments
     }

@@ -8,9 +8,10 @@
 
 use super::detector_game::DetectorGame;
 use super::execution::Execution;
-use super::fault_model::{FaultModel, FaultModelView};
+use super::fault_model::FaultModel;
 use super::params::{self, CoinRule, Params};
 use super::protocol::{Msg, Protocol, ProtocolView};
+use super::snapshot::Endpoints;
 use checked_models::ben_or;
 use i18n::tr;
 use machine::NodeId;
@@ -20,6 +21,11 @@ use protocols::consensus::naive::{NaiveConsensus, Rule};
 
 /// The number of processes that try to agree.
 pub const PROCESSES: u8 = 3;
+
+/// Returns all processes.
+pub fn nodes() -> impl Iterator<Item = NodeId> {
+    (0..PROCESSES).map(NodeId)
+}
 
 /// Returns the pseudo-sender of the event in which the receiver's detector suspects `suspect`.
 #[must_use]
@@ -80,6 +86,11 @@ pub enum Payload {
 }
 
 impl Delivery {
+    /// Returns the receiver and the sender.
+    pub fn pair(&self) -> Endpoints {
+        (self.to, self.from)
+    }
+
     /// Returns the move in which the clock of `node` becomes reliable. It delivers no message, and
     /// is recognized by having the same sender and receiver.
     #[must_use]
@@ -107,7 +118,7 @@ pub fn name(node: NodeId) -> String {
 /// Returns the process with an id such as `p2`, or with its letter in a sketch, such as `B`.
 #[must_use]
 pub fn process(id: &str) -> Option<NodeId> {
-    (0..PROCESSES).map(NodeId).find(|node| id == name(*node) || id == node.to_string())
+    nodes().find(|node| id == name(*node) || id == node.to_string())
 }
 
 /// Returns the name of an event: `p2 → p1` or `p2 suspects p1`.
@@ -128,33 +139,34 @@ pub fn open(params: &Params) -> Box<dyn Game> {
     let rule = match params.protocol {
         params::Protocol::ChandraToueg => return Box::new(DetectorGame::new(dead)),
         params::Protocol::BenOr => {
-            let coin = coin(params.toss);
-            let tolerated_crashes = 1;
+            let (coin, tolerated_crashes) = (coin(params.toss), 1);
             let starts: Vec<BenOr> =
                 inputs.map(|inputs| BenOr::new(inputs, tolerated_crashes, coin)).collect();
+            let nodes = starts[0].nodes();
             // Reliable clocks reveal a crash, so a process can wait for all correct processes.
             let quorum = PROCESSES - u8::from(dead.is_some());
-            let synchronous = |start: &BenOr| Protocol::BenOr(BenOr { quorum, ..start.clone() });
-            let synchronous = params.clocks.then(|| starts.iter().map(synchronous).collect());
-            let nodes = starts[0].nodes();
+            let starts = starts.into_iter().map(|start| {
+                let synchronous =
+                    params.clocks.then(|| Protocol::BenOr(BenOr { quorum, ..start.clone() }));
+                FaultModel { inner: Protocol::BenOr(start), synchronous, dead }
+            });
             let view = ben_or::system(PROCESSES, tolerated_crashes, coin).view().clone();
-            let starts = starts.into_iter().map(Protocol::BenOr).collect();
+            let game = MachineGame::new(starts.collect(), nodes, ProtocolView::BenOr(view));
             // After a crash, the two remaining processes wait for each other and need no bound.
             let needs_bound = has_infinite_graph(params.toss) && dead.is_none();
-            return Box::new(
-                MachineGame::new(starts, nodes, ProtocolView::BenOr(view), dead)
-                    .with_clocks(synchronous)
-                    .until_decided()
-                    .bounded(needs_bound.then_some(ROUND_LEAD_MAX)),
-            );
+            let max_lead = needs_bound.then_some(ROUND_LEAD_MAX);
+            return Box::new(MachineGame { system: game.system.until_decided(), max_lead, ..game });
         }
         params::Protocol::WaitAll => Rule::WaitAll,
         params::Protocol::WaitOne => Rule::WaitOne,
         params::Protocol::AlwaysZero => Rule::AlwaysZero,
         params::Protocol::Voters => unreachable!("the four voters have no state graph"),
     };
-    let starts = inputs.map(|inputs| Protocol::Naive(NaiveConsensus { rule, inputs })).collect();
-    Box::new(MachineGame::new(starts, usize::from(PROCESSES), ProtocolView::Naive, dead))
+    let starts = inputs.map(|inputs| {
+        let inner = Protocol::Naive(NaiveConsensus { rule, inputs });
+        FaultModel { inner, synchronous: None, dead }
+    });
+    Box::new(MachineGame::new(starts.collect(), usize::from(PROCESSES), ProtocolView::Naive))
 }
 
 fn coin(toss: CoinRule) -> Coin {
@@ -188,47 +200,19 @@ const ROUND_LEAD_MAX: u32 = 1;
 
 /// A game derived from a protocol's state machine by the model checker's `System`.
 struct MachineGame {
-    system: System<FaultModel<Protocol>, FaultModelView<ProtocolView>>,
+    system: System<FaultModel<Protocol>, ProtocolView>,
     /// The number of rounds by which a process may lead the slowest one, if there is a bound.
     max_lead: Option<u32>,
     /// One machine for each input vector.
     starts: Vec<FaultModel<Protocol>>,
     nodes: usize,
-    view: FaultModelView<ProtocolView>,
 }
 
 impl MachineGame {
-    fn new(starts: Vec<Protocol>, nodes: usize, view: ProtocolView, dead: Option<NodeId>) -> Self {
-        let start = |inner| FaultModel { inner, synchronous: None, dead };
-        let starts: Vec<_> = starts.into_iter().map(start).collect();
-        let view = FaultModelView(view);
-        let system = System::new(starts.clone(), nodes, view.clone());
-        Self { system, max_lead: None, starts, nodes, view }
+    fn new(starts: Vec<FaultModel<Protocol>>, nodes: usize, view: ProtocolView) -> Self {
+        Self { system: System::new(starts.clone(), nodes, view), max_lead: None, starts, nodes }
     }
 
-    /// Gives each process a clock, and the machine to run once that clock is reliable.
-    fn with_clocks(mut self, synchronous: Option<Vec<Protocol>>) -> Self {
-        if let Some(synchronous) = synchronous {
-            for (start, synchronous) in self.starts.iter_mut().zip(synchronous) {
-                start.synchronous = Some(synchronous);
-            }
-            self.system = System::new(self.starts.clone(), self.nodes, self.view.clone());
-        }
-        self
-    }
-
-    fn bounded(mut self, max_lead: Option<u32>) -> Self {
-        self.max_lead = max_lead;
-        self
-    }
-
-    fn until_decided(mut self) -> Self {
-        self.system = self.system.until_decided();
-        self
-    }
-}
-
-impl MachineGame {
     /// Returns the number of unreliable clocks. Their actions come last among a state's actions.
     /// Each such clock is a pending timer, and the processes have no other timers.
     fn unreliable_clocks(&self, encoded: &[u32]) -> usize {
@@ -243,7 +227,7 @@ impl MachineGame {
     fn within_bound(&self, encoded: &[u32], max_lead: u32) -> bool {
         let processes = self.system.processes(encoded);
         let states = processes.into_iter().filter_map(|process| process.state());
-        let rounds: Vec<u32> = states.filter_map(|state| self.view.round(state)).collect();
+        let rounds: Vec<u32> = states.filter_map(|state| self.system.view().round(state)).collect();
         let (least, most) = (rounds.iter().min(), rounds.iter().max());
         least.zip(most).is_none_or(|(least, most)| most - least <= max_lead)
     }
@@ -344,7 +328,7 @@ impl Game for MachineGame {
         let processes = self.system.processes(encoded).into_iter().take(PROCESSES.into());
         let states = processes.filter_map(|process| process.state());
         states
-            .filter_map(|state| self.view.round(state))
+            .filter_map(|state| self.system.view().round(state))
             .min()
             .map_or(0, |slowest_round| slowest_round - 1)
     }
@@ -355,6 +339,6 @@ impl Game for MachineGame {
 
     fn start(&self, inputs: u32) -> Execution {
         let machine = self.starts[inputs as usize].clone();
-        Execution::start(machine, self.view.clone(), self.nodes)
+        Execution::start(machine, self.system.view().clone(), self.nodes)
     }
 }

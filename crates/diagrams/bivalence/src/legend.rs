@@ -64,10 +64,6 @@ const OWN: &[LegendSymbol] = &[
 
 /// Draws a configuration. `decided` is the bit set of decided values, so 0 means no decision.
 fn draw_configuration(scene: &mut Scene, valency: Valency, decided: u8) {
-    glyph::draw(
-        scene,
-        MIDDLE,
-        ConfigStatus { valency, decided },
-        (if decided == 0 { 8.5 } else { 5.0 }, glyph::OPAQUE),
-    );
+    let size = if decided == 0 { 8.5 } else { 5.0 };
+    glyph::draw(scene, MIDDLE, ConfigStatus { valency, decided }, size);
 }

@@ -29,7 +29,8 @@
 //! - `rival` has the two puzzles of the FLP proof.
 //! - `wall` computes the walls from runs of their own, and `wall_puzzle` makes them puzzles.
 //! - `replay` turns a counterexample from the model checker into a link to this diagram.
-//! - `params` declares the parameters, and `diagram` implements the `Diagram` trait.
+//! - `params` declares the parameters, `diagram` has the view state, and `parts` implements the
+//!   `Diagram` trait.
 
 mod fault_model;
 mod order;

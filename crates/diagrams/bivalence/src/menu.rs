@@ -71,20 +71,11 @@ fn has_deliveries(level: &Level) -> bool {
 /// Returns the menu of the current configuration.
 fn current_menu(snapshot: &Snapshot, (levels, siblings): (u32, bool)) -> Vec<MenuItem> {
     let mut items = Vec::new();
-    let now = snapshot.levels.last();
-    if now.is_some_and(has_deliveries) {
-        // Offer the shortest schedule to each value that can still be decided.
-        for value in 0..2u8 {
-            let is_reachable = now.is_some_and(|level| {
-                let only = if value == 0 { Valency::Zero } else { Valency::One };
-                level.status.decided == 0
-                    && (level.status.valency == Valency::Bivalent || level.status.valency == only)
-            });
-            if is_reachable {
-                items.push(
-                    choice_item(UserChoice::Decide(value)).with_id(ActionId::TakeShortestPath),
-                );
-            }
+    let now = snapshot.levels.last().filter(|it| has_deliveries(it) && it.status.decided == 0);
+    // Offer the shortest schedule to each value that can still be decided.
+    for (value, only) in [(0, Valency::Zero), (1, Valency::One)] {
+        if now.is_some_and(|level| [Valency::Bivalent, only].contains(&level.status.valency)) {
+            items.push(choice_item(UserChoice::Decide(value)).with_id(ActionId::TakeShortestPath));
         }
     }
     let (siblings_id, siblings_label) = if siblings {

@@ -7,6 +7,7 @@
 use super::execution::PendingMessage;
 use super::play::{Chooser, Run};
 use super::schedule::step_of;
+use super::snapshot::Endpoints;
 use diagram_kit::cast::progress;
 use figure::{KeyMessage, RunTarget};
 use machine::Time;
@@ -59,6 +60,11 @@ impl Run {
     /// Returns the messages in transit after `step` deliveries, oldest first.
     pub fn in_transit(&self, step: u32) -> Vec<PendingMessage> {
         self.executions[step as usize].messages()
+    }
+
+    /// Returns the oldest message between two nodes that its receiver is ready for at `step`.
+    pub fn ready(&self, step: u32, pair: Endpoints) -> Option<PendingMessage> {
+        self.in_transit(step).into_iter().find(|it| it.is_ready && it.pair() == pair)
     }
 
     /// Returns the messages that arrive too late, directly after delivery `step + 1`. Under an

@@ -33,7 +33,7 @@ fn on_departure(cue: Cue) -> Cue {
 
 /// Returns the processes that take part in a delivery or a suspicion.
 fn participants(turn: &Turn) -> [BivalenceTarget<'static>; 2] {
-    let (to, from) = (turn.delivery.to, turn.delivery.from);
+    let (to, from) = turn.delivery.pair();
     [suspected(from).unwrap_or(from), to].map(|node| BivalenceTarget::Process(node.0))
 }
 
@@ -301,8 +301,7 @@ impl ReportInput<'_> {
                 sender = name(threat.pair.1)
             ),
         };
-        let mut waiting = self.run.in_transit(step).into_iter();
-        let message = waiting.find(|it| it.is_ready && (it.to, it.from) == threat.pair);
+        let message = self.run.ready(step, threat.pair);
         let is_late = message.as_ref().is_some_and(|it| self.run.late_arrivals(step).contains(it));
         let next = &self.run.turns[step as usize].delivery;
         let escape = match suspected(next.from).map(name) {

@@ -3,14 +3,15 @@
 //! Nearly every method passes its call to the part that the parameter `protocol` selects.
 
 use super::ENTRY;
-use super::diagram::Bivalence;
-use super::order::Settings;
+use super::diagram::{self, Bivalence, GameAt};
+use super::order::{Settings, Staging};
+use super::params::{Params, Player};
 use super::play::ScheduleInput;
 use super::schedule::{Schedule, ScheduleNotation};
-use super::voters::{FourVoters, Move, MoveNotation, VotingRun};
+use super::voters::{self, Move, MoveNotation, Proof, VotingRun};
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan};
 use figure::run::{Notation, Run};
-use figure::{Account, Entry, Fingerprint, Frame, Mark, Objects, Outcome};
+use figure::{Account, Entry, Fingerprint, Frame, Mark, MarkKind, Objects, Outcome};
 use i18n::tr;
 use machine::Time;
 use params::Warning;
@@ -114,7 +115,7 @@ impl Run for ProtocolRun {
     type Notation = Either<ScheduleNotation, MoveNotation>;
 
     fn warns_of_late_inputs(&self) -> bool {
-        either!(&self.run, run => run.warns_of_late_inputs())
+        true
     }
 
     fn work(&mut self, events: u32) -> bool {
@@ -179,24 +180,23 @@ impl Run for ProtocolRun {
 /// The diagram.
 pub struct Protocols {
     game: Bivalence,
-    voters: FourVoters,
+    /// The step of the four voters' proof that replaces their run's picture and result.
+    proof: Option<Proof>,
 }
 
-/// Evaluates an expression with the part of a diagram and the [`RunAt`] of the chosen protocol.
-macro_rules! with_part {
-    ($parts:expr, $at:ident, $part:ident => $result:expr) => {{
-        let (Protocols { game, voters }, RunAt { params, run, now }) = ($parts, $at);
+impl Protocols {
+    /// Returns the part that answers the questions about a run.
+    fn query<'a>(&'a self, at: RunAt<'a, Self>) -> Either<diagram::Query<'a>, voters::Query<'a>> {
+        let RunAt { params, run, now } = at;
+        let (proof, followed) = (self.proof.as_ref(), params.values.followed.voter());
         match &run.run {
-            Either::Game(run) => {
-                let ($part, $at) = (game, RunAt { params, run: &**run, now });
-                $result
-            }
-            Either::Voters(run) => {
-                let ($part, $at) = (voters, RunAt { params, run: &**run, now });
-                $result
-            }
+            Either::Game(run) => Either::Game(diagram::Query {
+                diagram: &self.game,
+                at: GameAt { params, run, now },
+            }),
+            Either::Voters(run) => Either::Voters(voters::Query { run, now, followed, proof }),
         }
-    }};
+    }
 }
 
 impl Diagram for Protocols {
@@ -211,19 +211,11 @@ impl Diagram for Protocols {
         }
     }
 
-    fn build_run(RunPlan { params, inputs, events }: RunPlan<'_, Self>) -> ProtocolRun {
+    fn build_run(RunPlan { params, inputs, .. }: RunPlan<'_, Self>) -> ProtocolRun {
         let (choices, moves) = split(&inputs);
         let run = match params.values.has_voters() {
-            true => Either::Voters(Box::new(FourVoters::build_run(RunPlan {
-                params,
-                inputs: moves,
-                events,
-            }))),
-            false => Either::Game(Box::new(Bivalence::build_run(RunPlan {
-                params,
-                inputs: choices,
-                events,
-            }))),
+            true => Either::Voters(Box::new(voters::build_run(params, moves))),
+            false => Either::Game(Box::new(Schedule::open(params, choices))),
         };
         let mut run = ProtocolRun { run, inputs };
         run.copy_inputs();
@@ -236,45 +228,54 @@ impl Diagram for Protocols {
             *run = Self::build_run(plan);
             return;
         };
-        let RunPlan { params, inputs, events } = plan;
-        Bivalence::rebuild_run(RunPlan { params, inputs: split(&inputs).0, events }, schedule);
+        schedule.change(plan.params, split(&plan.inputs).0);
         run.copy_inputs();
     }
 
     fn new(settings: &Settings) -> Self {
-        Self { game: Bivalence::new(settings), voters: FourVoters::new(settings) }
+        Self { game: Bivalence::new(), proof: Proof::of(settings) }
     }
 
-    fn fingerprint(settings: &Settings, run: &ProtocolRun) -> Fingerprint {
-        match &run.run {
-            Either::Game(run) => Bivalence::fingerprint(settings, run),
-            Either::Voters(run) => FourVoters::fingerprint(settings, run),
-        }
+    fn fingerprint(_: &Settings, run: &ProtocolRun) -> Fingerprint {
+        either!(&run.run, run => run.fingerprint())
     }
 
     fn normalize(settings: &mut Settings) -> Vec<Warning> {
         let mut warnings = Vec::new();
         if settings.values.has_voters() {
-            warnings = FourVoters::normalize(settings);
+            warnings = voters::normalize(settings);
         }
-        warnings.extend(Bivalence::normalize(settings));
+        warnings.extend(diagram::normalize(settings));
         warnings
     }
 
+    /// Leaves a wall when the reader moves a control, because no control affects a wall.
     fn follow_control(before: &Settings, after: &mut Settings) {
-        Bivalence::follow_control(before, after);
-    }
-
-    fn preserved_on_change(before: &Settings, after: &Settings) -> Preserved {
-        match (before.values.has_voters(), after.values.has_voters()) {
-            (true, true) => FourVoters::preserved_on_change(before, after),
-            (false, false) => Bivalence::preserved_on_change(before, after),
-            _ => Preserved::Nothing,
+        if after.texts.wall().is_some() && after.values != before.values {
+            after.texts = Staging::default();
         }
     }
 
+    /// Discards the reader's choices when the game changes, because they may be impossible in it.
+    fn preserved_on_change(before: &Settings, after: &Settings) -> Preserved {
+        let election = |it: &Params| (it.protocol, it.votes, it.chooser, it.seed);
+        let game = |params: &Params| {
+            let Params { protocol, toss, crashed, clocks, .. } = *params;
+            // A seed that decides nothing must not discard the reader's deliveries.
+            let is_random = params.player != Player::User || params.has_coin_or_oracle();
+            let seed = is_random.then_some(params.seed);
+            (protocol, toss, crashed, clocks, seed, params.inputs, params.player)
+        };
+        let is_same = if before.values.has_voters() {
+            election(&before.values) == election(&after.values)
+        } else {
+            game(&before.values) == game(&after.values) && before.texts.order == after.texts.order
+        };
+        if is_same { Preserved::Inputs } else { Preserved::Nothing }
+    }
+
     fn on_new_run(&mut self, settings: &Settings) {
-        self.voters.on_new_run(settings);
+        self.proof = Proof::of(settings);
     }
 
     fn sync_to_playhead(&mut self, settings: &Settings, run: &mut ProtocolRun) {
@@ -283,15 +284,15 @@ impl Diagram for Protocols {
         }
     }
 
-    fn work_auxiliary(&mut self, settings: &Settings, run: &mut ProtocolRun, events: u32) -> bool {
+    fn work_auxiliary(&mut self, _: &Settings, run: &mut ProtocolRun, events: u32) -> bool {
         let Either::Game(run) = &mut run.run else { return false };
-        self.game.work_auxiliary(settings, run, events)
+        run.measure(events)
     }
 
     fn change_view(&mut self, run: &mut ProtocolRun, code: &str) -> Result<(), String> {
         match &mut run.run {
             Either::Game(run) => self.game.change_view(run, code),
-            Either::Voters(run) => self.voters.change_view(run, code),
+            Either::Voters(_) => Err(tr!("There is no {code}.")),
         }
     }
 
@@ -299,30 +300,43 @@ impl Diagram for Protocols {
         self.game.on_intervention();
     }
 
-    fn intervention_label(settings: &Settings, input: &Input) -> String {
+    fn intervention_label(_: &Settings, input: &Input) -> String {
         match input {
-            Either::Game(choice) => Bivalence::intervention_label(settings, choice),
-            Either::Voters(input) => FourVoters::intervention_label(settings, input),
+            Either::Game(input) => super::text::choice(input.choice),
+            Either::Voters(input) => input.label(),
         }
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, play: Playback<'_>, into: &mut Scene) {
-        with_part!(self, at, part => part.draw(at, frame, play, into));
+        if let Either::Game(run) = &at.run.run {
+            self.game.draw(GameAt { params: at.params, run, now: at.now }, frame, play, into);
+        } else if let Either::Voters(query) = self.query(at) {
+            query.draw(frame, play, into);
+        }
     }
 
+    /// Marks the reader's choices, but not the deliveries that were delegated to a scheduler.
     fn intervention_marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
-        with_part!(self, at, part => part.intervention_marks(at))
+        let mark = |it: &Move| Mark {
+            at: MoveNotation.time_of(it),
+            kind: MarkKind::Act,
+            label: it.label(),
+        };
+        match self.query(at) {
+            Either::Game(query) => query.report().map_or_default(|report| report.user_marks()),
+            Either::Voters(query) => query.run.inputs().iter().map(mark).collect(),
+        }
     }
 
     fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Outcome + 'a> {
-        with_part!(self, at, part => part.outcome(at))
+        either!(self.query(at), query => query.outcome())
     }
 
     fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
-        with_part!(self, at, part => part.account(at))
+        either!(self.query(at), query => Box::new(query))
     }
 
     fn objects<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Objects + 'a> {
-        with_part!(self, at, part => part.objects(at))
+        either!(self.query(at), query => Box::new(query))
     }
 }

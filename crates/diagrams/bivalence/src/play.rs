@@ -121,9 +121,7 @@ pub struct Run {
     pub turns: Vec<Turn>,
     /// The execution before the first delivery and after each delivery.
     pub executions: Vec<Execution>,
-    /// The number of the user's choices that were applied. The next choice, if any, was impossible.
-    pub applied_choices: usize,
-    /// The sentence that explains why that choice was impossible.
+    /// The sentence that explains why one of the user's choices was impossible.
     pub rejection: Option<String>,
     /// The scheduler that is in control at the end of the run.
     pub player: Player,
@@ -202,7 +200,6 @@ pub fn play(
             start,
             turns: Vec::new(),
             executions: vec![state_graph.game().start(inputs)],
-            applied_choices: 0,
             rejection: None,
             player: params.player,
             annotations: Annotations::default(),
@@ -223,7 +220,6 @@ pub fn play(
                 builder.run.rejection = Some(reason);
                 break;
             }
-            builder.run.applied_choices += 1;
             continue;
         }
         if builder.follow_order() {
@@ -273,11 +269,7 @@ impl RunBuilder<'_> {
         let (code, step) = (write(choice), self.run.len());
         match choice {
             UserChoice::Deliver(to, from) => {
-                let moves = self.state_graph.moves(self.state());
-                let found = moves.into_iter().find(|candidate| {
-                    (candidate.delivery.to, candidate.delivery.from) == (to, from)
-                });
-                let Some(found) = found else {
+                let Some(found) = self.state_graph.find(self.state(), (to, from)) else {
                     let event = event(to, from);
                     return Err(tr!("{code} at delivery {step}: {event} cannot happen there."));
                 };
@@ -319,12 +311,8 @@ impl RunBuilder<'_> {
         if let Some((step, by)) = self.plan.pop_front() {
             let delivery = self.state_graph.delivery(state, step);
             let edge = self.state_graph.search().graph().action(state, step.action);
-            self.push_turn(
-                delivery,
-                edge.map_or((step.to, 0), |edge| (edge.to, edge.by.rounds())),
-                by,
-                None,
-            );
+            let target = edge.map_or((step.to, 0), |edge| (edge.to, edge.by.rounds()));
+            self.push_turn(delivery, target, by, None);
             return true;
         }
         let by = match self.run.player {
@@ -418,13 +406,12 @@ impl RunBuilder<'_> {
     /// Returns the first threat in the current state that involves no coin toss.
     fn threat(&mut self) -> Option<Threat> {
         let (state, graph) = (self.state(), &*self.state_graph);
-        let (edge, value) = graph.search().graph().actions(state).find_map(|edge| {
-            edge.by.acting_process()?;
-            Some((edge, only_value(graph.valency(edge.to))?))
-        })?;
+        let (edge, value) = graph
+            .deliveries(state)
+            .find_map(|edge| Some((edge, only_value(graph.valency(edge.to))?)))?;
         let moves = self.state_graph.moves(state);
         let found = moves.iter().find(|candidate| candidate.edges == [edge])?;
-        Some(Threat { pair: (found.delivery.to, found.delivery.from), value })
+        Some(Threat { pair: found.delivery.pair(), value })
     }
 }
 
@@ -454,24 +441,6 @@ pub fn read(code: &str) -> Option<UserChoice> {
         [to, from] if to != from => Some(UserChoice::Deliver(node(to)?, node(from)?)),
         _ => None,
     }
-}
-
-/// Parses a link's `ev` value. Returns the valid choices sorted by step, and the invalid items.
-#[must_use]
-pub fn read_all(text: &str) -> (Vec<ScheduleInput>, Vec<String>) {
-    let (mut choices, mut bad) = (Vec::new(), Vec::new());
-    for item in text.split(',').map(str::trim).filter(|item| !item.is_empty()) {
-        let read = item.split_once('@').and_then(|(code, at)| {
-            let at = at.parse::<u32>().ok().filter(|at| *at < TURNS_MAX)?;
-            Some(ScheduleInput { at, choice: read(code)? })
-        });
-        match read {
-            Some(input) if choices.len() < TURNS_MAX as usize => choices.push(input),
-            _ => bad.push(item.to_owned()),
-        }
-    }
-    machine::sort_by_key(&mut choices, |input| input.at);
-    (choices, bad)
 }
 
 /// Encodes choices as a link's `ev` value.

@@ -192,12 +192,9 @@ impl<'a> StateDistribution<'a> {
     /// Advances the distribution by one delivery. All moves are equally likely, and so are the
     /// outcomes of a move's coin toss.
     fn advance(&mut self) {
-        let graph = self.state_graph.search().graph();
         let mut next = vec![0.0; self.shares.len()];
         for (state, share) in self.shares.iter().enumerate().filter(|(_, share)| **share > 0.0) {
-            let edges =
-                graph.actions(state as u32).filter(|edge| edge.by.acting_process().is_some());
-            let edges: Vec<_> = edges.collect();
+            let edges: Vec<_> = self.state_graph.deliveries(state as u32).collect();
             // An `is_outcome` edge is a further coin outcome of the move before it.
             let moves = edges.iter().filter(|edge| !edge.by.is_outcome()).count();
             if self.state_graph.decided(state as u32) != 0 || moves == 0 {

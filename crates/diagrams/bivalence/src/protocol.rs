@@ -2,6 +2,7 @@
 //! checker.
 
 use super::execution::ProcessSummary;
+use super::fault_model::{FaultModel, ProcessState, RunningProcess};
 use super::game::name;
 use checked_models::ben_or::BenOrView;
 use diagram_kit::parts::text::series;
@@ -92,6 +93,7 @@ impl State {
 }
 
 /// The model checker's view of each protocol, which determines when a message can be processed.
+/// The crashed process receives nothing and decides nothing.
 #[derive(Clone)]
 pub enum ProtocolView {
     /// The simple rules. A message can be processed until its receiver has decided.
@@ -102,12 +104,15 @@ pub enum ProtocolView {
     ChandraToueg,
 }
 
-impl View<Protocol> for ProtocolView {
+type Process = ProcessState<Protocol>;
+
+impl View<FaultModel<Protocol>> for ProtocolView {
     fn steps_read_inputs(&self) -> bool {
         matches!(self, Self::Naive)
     }
 
-    fn disposition(&self, me: NodeId, state: &State, from: NodeId, msg: &Msg) -> Disposition {
+    fn disposition(&self, me: NodeId, process: &Process, from: NodeId, msg: &Msg) -> Disposition {
+        let Some(RunningProcess { state, .. }) = process else { return Disposition::Never };
         match (self, state, msg) {
             (Self::BenOr(view), State::BenOr(state), Msg::BenOr(msg)) => {
                 view.disposition(me, state, from, msg)
@@ -121,8 +126,8 @@ impl View<Protocol> for ProtocolView {
         }
     }
 
-    fn round(&self, state: &State) -> Option<u32> {
-        match (self, state) {
+    fn round(&self, process: &Process) -> Option<u32> {
+        match (self, &process.as_ref()?.state) {
             (Self::BenOr(view), State::BenOr(state)) => view.round(state),
             _ => None,
         }
@@ -132,7 +137,8 @@ impl View<Protocol> for ProtocolView {
         if let Self::BenOr(view) = self { view.period() } else { 0 }
     }
 
-    fn canonical(&self, state: &mut State, rounds: u32) {
+    fn canonical(&self, process: &mut Process, rounds: u32) {
+        let Some(RunningProcess { state, .. }) = process else { return };
         if let (Self::BenOr(view), State::BenOr(state)) = (self, state) {
             view.canonical(state, rounds);
         }
@@ -144,11 +150,12 @@ impl View<Protocol> for ProtocolView {
         }
     }
 
-    fn decided(&self, _me: NodeId, state: &State) -> Option<u8> {
-        Protocol::decision(state)
+    fn decided(&self, _me: NodeId, process: &Process) -> Option<u8> {
+        Protocol::decision(&process.as_ref()?.state)
     }
 
-    fn may_end(&self, me: NodeId, state: &State) -> bool {
+    fn may_end(&self, me: NodeId, process: &Process) -> bool {
+        let Some(RunningProcess { state, .. }) = process else { return true };
         match (self, state) {
             (Self::BenOr(view), State::BenOr(state)) => view.may_end(me, state),
             _ => Protocol::decision(state).is_some(),

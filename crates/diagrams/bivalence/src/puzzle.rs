@@ -15,8 +15,6 @@ pub trait Puzzle {
     fn caption(&self) -> String {
         self.headline().sentence
     }
-    /// Returns the time at which the picture is complete.
-    fn moment(&self) -> Time;
     /// Returns the checks of the painting.
     fn verdicts(&self) -> Vec<Verdict>;
     /// Returns the counts that the picture shows.
@@ -37,7 +35,7 @@ impl Outcome for Box<dyn Puzzle + '_> {
     }
 
     fn moment(&self) -> Option<Time> {
-        Some(Puzzle::moment(&**self))
+        Some(Time::ZERO)
     }
 
     fn caption(&self) -> String {

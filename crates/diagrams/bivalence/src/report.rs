@@ -37,6 +37,11 @@ pub struct ReportInput<'a> {
     pub now: u32,
 }
 
+/// Returns a metric that is a number of deliveries.
+fn in_deliveries(id: &'static str, label: &'static str, count: u64) -> Metric {
+    Metric::count(id, label, count).unit(tr!("deliveries")).singular_unit(tr!("delivery"))
+}
+
 impl ReportInput<'_> {
     /// Returns the verdicts.
     pub fn verdicts(&self) -> Vec<Verdict> {
@@ -52,8 +57,7 @@ impl ReportInput<'_> {
 
     /// Returns true if no delivery is possible.
     pub fn is_blocked(&self) -> bool {
-        let mut edges = self.state_graph.search().graph().actions(self.run.state(self.now));
-        edges.all(|edge| edge.by.acting_process().is_none())
+        self.state_graph.deliveries(self.run.state(self.now)).next().is_none()
     }
 
     /// Returns the step and the value of the first decision up to the playhead.
@@ -96,7 +100,7 @@ impl ReportInput<'_> {
         }
         let undecided = |reason| Verdict::new(id, tr!("undecided"), VerdictStatus::Unknown, reason);
         let Some(cycle) = self.snapshot.fair_cycle_length.map(text::deliveries) else {
-            return undecided(match self.state_graph.valency(self.run.state(self.now)) {
+            return undecided(match self.valency(self.now) {
                 Valency::Bivalent => {
                     tr!("No process has decided after {deliveries}: both decisions are possible.")
                 }
@@ -221,15 +225,15 @@ impl ReportInput<'_> {
         let of = tr!("of {total}", total = self.run.len());
         let mut metrics = vec![
             count("undecided", tr!("deliveries without a decision"), undecided).note(of),
-            count("bivalent", tr!("time spent bivalent"), bivalent_steps as u32)
-                .unit(tr!("deliveries"))
-                .singular_unit(tr!("delivery")),
+            in_deliveries("bivalent", tr!("time spent bivalent"), bivalent_steps as u64),
             count("hand", tr!("delivered by you"), by_user as u32),
             count("crashes", tr!("crashes"), crashes),
             count("losses", tr!("messages lost"), 0),
-            count("oldest", tr!("age of the oldest message"), self.oldest_message_age())
-                .unit(tr!("deliveries"))
-                .singular_unit(tr!("delivery")),
+            in_deliveries(
+                "oldest",
+                tr!("age of the oldest message"),
+                self.oldest_message_age().into(),
+            ),
         ];
         if self.params.protocol == Protocol::ChandraToueg {
             let [all, wrong] = self.suspicions().map(|count| count as u32);
@@ -297,16 +301,11 @@ impl ReportInput<'_> {
         if let (CurveUnit::SinceStabilization, Some((worst_case, measured))) =
             (curves.unit, curves.at_most())
         {
-            let count = |id, label, count| {
-                Metric::count(id, label, count)
-                    .unit(tr!("deliveries"))
-                    .singular_unit(tr!("delivery"))
-            };
-            metrics.push(
-                count("settled", tr!("time to decide, worst case"), worst_case as u64).note(scope),
-            );
+            let worst =
+                in_deliveries("settled", tr!("time to decide, worst case"), worst_case as u64);
+            metrics.push(worst.note(scope));
             let measured =
-                count("measured", tr!("time to decide, longest measured"), measured.into());
+                in_deliveries("measured", tr!("time to decide, longest measured"), measured.into());
             metrics.push(measured.note(tr!("in {count} run" | "in {count} runs" % runs)));
             return;
         }
@@ -328,10 +327,11 @@ impl ReportInput<'_> {
     /// Returns the timeline marks.
     pub fn marks(&self) -> Vec<Mark> {
         let mut marks = Vec::new();
-        let valency = |step: u32| self.state_graph.valency(self.run.state(step));
         for step in 1..=self.run.len() {
-            if valency(step - 1) == Valency::Bivalent && valency(step) != Valency::Bivalent {
-                let label = text::possible_decisions(valency(step)).to_owned();
+            if self.valency(step - 1) == Valency::Bivalent
+                && self.valency(step) != Valency::Bivalent
+            {
+                let label = text::possible_decisions(self.valency(step)).to_owned();
                 marks.push(Mark { at: Time::s(step.into()), kind: MarkKind::Verdict, label });
             }
         }

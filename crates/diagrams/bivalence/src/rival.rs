@@ -12,12 +12,13 @@ mod inboxes;
 mod orders;
 mod runs;
 
-pub use claims::Chain;
+pub use claims::{Chain, Claims};
 pub use orders::Orders;
 
-use self::claims::{Claims, Jump};
-use self::runs::{Comparison, nodes};
-use super::painting::{Paint, Paintings, PuzzleTarget};
+use self::claims::Jump;
+use self::runs::Comparison;
+use super::game::nodes;
+use super::painting::{Paint, PuzzleTarget};
 use super::puzzle::Puzzle;
 use super::sketch::name;
 use figure::knowledge::Knowledge;
@@ -25,7 +26,6 @@ use figure::{
     Headline, MenuItem, Metric, TextAlternative, Tone, Verdict, VerdictStatus, sentences,
 };
 use i18n::tr;
-use machine::Time;
 use scene::{Glide, Rect, Scene, TEXT, Target};
 
 /// The id of the verdict on the reader's claims.
@@ -34,11 +34,6 @@ const VERDICT: &str = "claims";
 /// The largest size of the picture.
 const WIDTH_MAX: f32 = 660.0;
 const HEIGHT_MAX: f32 = 420.0;
-
-/// Returns the puzzle of a chain, with the link's present painting.
-pub fn puzzle(chain: Chain, paintings: &Paintings) -> Box<dyn Puzzle + '_> {
-    Box::new(Claims::new(chain, paintings))
-}
 
 /// Explains why the two claims of a jump contradict each other.
 fn refutation(claims: &Claims<'_>, jump: &Jump) -> String {
@@ -119,10 +114,6 @@ impl Puzzle for Claims<'_> {
             Headline::new(Tone::Measured, tr!("Your claims are incomplete"), sentence)
         };
         headline.explained_by(VERDICT)
-    }
-
-    fn moment(&self) -> Time {
-        Time::ZERO
     }
 
     fn verdicts(&self) -> Vec<Verdict> {

@@ -4,7 +4,7 @@
 use super::game;
 use super::order::{Item, Settings};
 use super::params::{Params, Player};
-use super::play::{self, Run, ScheduleInput, UserChoice};
+use super::play::{self, Run, ScheduleInput, TURNS_MAX, UserChoice};
 use super::probability::UndecidedCurves;
 use super::reachable::Reachable;
 use super::state_graph::StateGraph;
@@ -20,6 +20,9 @@ use std::hash::{Hash, Hasher};
 
 /// The number of states searched before the first frame, enough for any game without coins.
 const INITIAL_STATES: u32 = 12_000;
+
+/// The approximate cost, in simulator events, of one random run for the probability curves.
+const EVENTS_PER_MEASURED_RUN: u32 = 500;
 
 /// A run with its state graph and its playhead. One second of playback is one delivery.
 pub struct Schedule {
@@ -59,7 +62,7 @@ impl Schedule {
             played: None,
             playhead: Time::ZERO,
         };
-        schedule.explore(INITIAL_STATES);
+        schedule.work(INITIAL_STATES);
         schedule
     }
 
@@ -91,9 +94,15 @@ impl Schedule {
         Some((&mut self.state_graph, self.played.as_mut()?, &self.params))
     }
 
-    /// Returns the number of the user's choices.
-    pub fn choice_count(&self) -> usize {
-        self.choices.len()
+    /// Computes the probability curves, a few runs at a time. Returns true if more work remains.
+    pub fn measure(&mut self, events: u32) -> bool {
+        let Some((state_graph, played, params)) = self.parts() else { return false };
+        if played.curves.is_none() {
+            played.curves = UndecidedCurves::of(state_graph, &played.reachable, params);
+        }
+        played.curves.as_mut().is_some_and(|curves| {
+            curves.measure(state_graph, params, events.div_ceil(EVENTS_PER_MEASURED_RUN) as usize)
+        })
     }
 
     /// Returns the playhead, in deliveries.
@@ -131,18 +140,6 @@ impl Schedule {
         fingerprint
     }
 
-    /// Searches up to `states` more states. Returns true if more remain.
-    fn explore(&mut self, states: u32) -> bool {
-        if self.played.is_some() || self.wall.is_some() {
-            return false;
-        }
-        if self.state_graph.work(states) {
-            return true;
-        }
-        self.play();
-        false
-    }
-
     /// Rebuilds the run, and clamps the playhead to its end.
     fn play(&mut self) {
         let run = play::play(&mut self.state_graph, &self.params, &self.order, &self.choices);
@@ -173,12 +170,17 @@ pub fn step_of(at: Time) -> u32 {
 
 impl RunTrait for Schedule {
     type Notation = ScheduleNotation;
-    fn warns_of_late_inputs(&self) -> bool {
-        true
-    }
 
+    /// Searches up to `states` more states. Returns true if more remain.
     fn work(&mut self, states: u32) -> bool {
-        self.explore(states)
+        if self.played.is_some() || self.wall.is_some() {
+            return false;
+        }
+        if self.state_graph.work(states) {
+            return true;
+        }
+        self.play();
+        false
     }
 
     fn now(&self) -> Time {
@@ -286,11 +288,21 @@ impl Notation for ScheduleNotation {
     type Input = ScheduleInput;
 
     fn read_all(&self, ev: &str) -> (Vec<ScheduleInput>, Vec<String>) {
-        let (choices, bad) = play::read_all(ev);
-        let error_message = |item: String| {
-            tr!("\"{item}\" is not a valid choice with a delivery number, such as 12@3")
-        };
-        (choices, bad.into_iter().map(error_message).collect())
+        let (mut choices, mut errors) = (Vec::new(), Vec::new());
+        for item in ev.split(',').map(str::trim).filter(|item| !item.is_empty()) {
+            let read = item.split_once('@').and_then(|(code, at)| {
+                let at = at.parse::<u32>().ok().filter(|at| *at < TURNS_MAX)?;
+                Some(ScheduleInput { at, choice: play::read(code)? })
+            });
+            match read {
+                Some(input) if choices.len() < TURNS_MAX as usize => choices.push(input),
+                _ => errors.push(tr!(
+                    "\"{item}\" is not a valid choice with a delivery number, such as 12@3"
+                )),
+            }
+        }
+        machine::sort_by_key(&mut choices, |input| input.at);
+        (choices, errors)
     }
 
     fn write_all(&self, choices: &[ScheduleInput]) -> String {

@@ -44,10 +44,6 @@ pub struct Snapshot {
     pub delay: Option<DelayExplanation>,
     /// Two deliveries that commute.
     pub diamond: Option<Diamond>,
-    /// The valency of each of the eight initial configurations.
-    pub inputs: Vec<Valency>,
-    /// The input values of this run, one bit for each process.
-    pub start: u32,
     /// The length in deliveries of a fair cycle of bivalent configurations, if one is reachable.
     /// Such a cycle lets the run continue forever.
     pub fair_cycle_length: Option<u32>,
@@ -62,8 +58,6 @@ pub struct Snapshot {
 pub struct Level {
     /// The number of deliveries before this configuration.
     pub step: u32,
-    /// The state in the graph.
-    pub state: u32,
     /// The configuration's valency and decisions.
     pub status: ConfigStatus,
     /// The possible deliveries.
@@ -96,7 +90,7 @@ impl Branch {
     /// Returns the receiver and the sender.
     #[must_use]
     pub fn pair(&self) -> Endpoints {
-        (self.delivery.to, self.delivery.from)
+        self.delivery.pair()
     }
 }
 
@@ -138,18 +132,12 @@ impl StateGraph {
     /// Returns the possible deliveries in a state, with their results.
     pub fn branches(&mut self, state: u32) -> Vec<Branch> {
         let moves = self.moves(state);
-        let branch = |candidate: Move| Branch {
-            status: ConfigStatus {
-                valency: self.valency_after(&candidate),
-                // Before a coin toss, no decision is shown, because its outcome is open.
-                decided: if candidate.edges.len() == 1 {
-                    self.decided(candidate.edges[0].to)
-                } else {
-                    0
-                },
-            },
-            tossed: candidate.edges.len() > 1,
-            delivery: candidate.delivery,
+        let branch = |candidate: Move| {
+            let tossed = candidate.edges.len() > 1;
+            // Before a coin toss, no decision is shown, because its outcome is open.
+            let decided = if tossed { 0 } else { self.decided(candidate.edges[0].to) };
+            let status = ConfigStatus { valency: self.valency_after(&candidate), decided };
+            Branch { delivery: candidate.delivery, status, tossed }
         };
         moves.into_iter().map(branch).collect()
     }
@@ -172,17 +160,12 @@ impl StateGraph {
         let selected = delay.as_ref().map(|delay| delay.pair);
         Snapshot {
             step,
-            next_branches: run
-                .turns
-                .get(step as usize)
-                .map_or_else(Vec::new, |it| self.branches(it.to)),
+            next_branches: run.turns.get(step as usize).map_or_default(|it| self.branches(it.to)),
             trail: (0..=step).map(|at| self.valency(run.state(at))).collect(),
             summaries: execution.summaries(),
             messages: execution.messages(),
             waits: run.waits(step),
             diamond: self.diamond(state, selected),
-            inputs: (0..1 << PROCESSES).map(|inputs| self.valency(self.start(inputs))).collect(),
-            start: run.inputs,
             fair_cycle_length: self.fair_cycle_length(state),
             delay,
             levels,
@@ -207,10 +190,10 @@ impl StateGraph {
                 branches.push(Branch { delivery, status, tossed: false });
                 return Some((branches.len() - 1, turn.by));
             }
-            let pair = (turn.delivery.to, turn.delivery.from);
+            let pair = turn.delivery.pair();
             branches.iter().position(|branch| branch.pair() == pair).map(|index| (index, turn.by))
         });
-        Level { step, state, status: self.status(state), branches, taken }
+        Level { step, status: self.status(state), branches, taken }
     }
 
     /// Explains the `picked` delivery, or else the first that ends bivalence, or else the first.
@@ -233,11 +216,11 @@ impl StateGraph {
             return Some(delay);
         }
         // Without a coin toss, the move has exactly one edge.
-        let event = self.find(state, &branch.delivery)?.edges[0].action;
+        let event = self.find(state, pair)?.edges[0].action;
         let extension = self.bivalent_extension(state, event)?;
         for (from, step) in extension.schedule.moves().collect::<Vec<_>>() {
             let delivery = self.delivery(from, step);
-            delay.path.push(((delivery.to, delivery.from), self.status(step.to)));
+            delay.path.push((delivery.pair(), self.status(step.to)));
         }
         // A clock that becomes reliable is not a message that could be delivered first.
         let is_bivalent_delivery = |((to, from), status): &(Endpoints, ConfigStatus)| {
@@ -254,20 +237,16 @@ impl StateGraph {
     /// Finds two events that commute, including `selected` if possible.
     /// Only moves without a coin toss qualify, so each move has exactly one edge.
     fn diamond(&mut self, state: u32, selected: Option<Endpoints>) -> Option<Diamond> {
-        let moves = self.moves(state);
-        let coinless: Vec<&Move> =
-            moves.iter().filter(|candidate| candidate.edges.len() == 1).collect();
-        let is_selected =
-            |candidate: &&&Move| selected == Some((candidate.delivery.to, candidate.delivery.from));
-        let preferred = coinless
-            .iter()
-            .filter(is_selected)
-            .chain(coinless.iter().filter(|candidate| !is_selected(candidate)));
-        let pairs = preferred.flat_map(|a| coinless.iter().map(move |b| (*a, *b)));
+        let mut moves = self.moves(state);
+        moves.retain(|candidate| candidate.edges.len() == 1);
+        let is_selected = |candidate: &&Move| selected == Some(candidate.delivery.pair());
+        let preferred =
+            moves.iter().filter(is_selected).chain(moves.iter().filter(|it| !is_selected(it)));
+        let pairs = preferred.flat_map(|a| moves.iter().map(move |b| (a, b)));
         for (a, b) in pairs.filter(|(a, b)| a.delivery.to != b.delivery.to) {
             let (left, right) = (a.edges[0].to, b.edges[0].to);
             let (Some(then_b), Some(then_a)) =
-                (self.find(left, &b.delivery), self.find(right, &a.delivery))
+                (self.find(left, b.delivery.pair()), self.find(right, a.delivery.pair()))
             else {
                 continue;
             };
@@ -275,7 +254,7 @@ impl StateGraph {
                 continue;
             }
             return Some(Diamond {
-                events: [(a.delivery.to, a.delivery.from), (b.delivery.to, b.delivery.from)],
+                events: [a.delivery.pair(), b.delivery.pair()],
                 sides: [self.status(left), self.status(right)],
                 end: self.status(then_b.edges[0].to),
                 same: then_b.edges[0].to == then_a.edges[0].to,

@@ -5,6 +5,7 @@
 //! edge for each outcome. Those edges are adjacent, and all but the first are `is_outcome`.
 
 use super::game::{Delivery, Game};
+use super::snapshot::Endpoints;
 use machine::Progress;
 use model_checker::valency::{BivalentExtension, Scheduler, Valencies, Valency};
 use model_checker::{Edge, Graph, Limits, Schedule, Search, Step};
@@ -82,6 +83,11 @@ impl StateGraph {
         &self.search
     }
 
+    /// Returns the edges of the deliveries in a state, without those of the clocks.
+    pub fn deliveries(&self, state: u32) -> impl Iterator<Item = Edge> {
+        deliveries(self.search.graph(), state)
+    }
+
     /// Returns the game.
     #[must_use]
     pub fn game(&self) -> &dyn Game {
@@ -133,26 +139,16 @@ impl StateGraph {
     /// Returns the possible deliveries in a state, sorted by receiver and sender.
     pub fn moves(&mut self, state: u32) -> Vec<Move> {
         let encoded = self.search.state(state);
-        let edges: Vec<Edge> = self.search.graph().actions(state).collect();
-        let mut moves: Vec<Move> = Vec::new();
-        for edge in edges {
-            if edge.by.acting_process().is_none() {
-                continue; // A clock event is not a delivery.
-            }
-            if edge.by.is_outcome() {
-                if let Some(last) = moves.last_mut() {
-                    last.edges.push(edge);
-                }
-                continue;
-            }
-            let delivery = self.search.model_mut().delivery(&encoded, edge.action);
-            moves.push(Move { delivery, edges: vec![edge] });
-        }
-        machine::sort_by_key(&mut moves, |candidate| {
-            (candidate.delivery.to, candidate.delivery.from)
-        });
+        let edges: Vec<Edge> = self.deliveries(state).collect();
+        let to_move = |edges: &[Edge]| {
+            let delivery = self.search.model_mut().delivery(&encoded, edges[0].action);
+            Move { delivery, edges: edges.to_vec() }
+        };
+        let mut moves: Vec<Move> =
+            edges.chunk_by(|_, next| next.by.is_outcome()).map(to_move).collect();
+        machine::sort_by_key(&mut moves, |candidate| candidate.delivery.pair());
         // Of several messages to the dealer of the common coin, the earliest goes first.
-        moves.dedup_by_key(|candidate| (candidate.delivery.to, candidate.delivery.from));
+        moves.dedup_by_key(|candidate| candidate.delivery.pair());
         moves
     }
 
@@ -181,9 +177,7 @@ impl StateGraph {
         let mut queue = vec![(0, state)];
         for index in 0..NEARBY_MAX {
             let (length, from) = *queue.get(index)?;
-            for edge in
-                self.search.graph().actions(from).filter(|edge| edge.by.acting_process().is_some())
-            {
+            for edge in self.deliveries(from) {
                 let found = self.valency(edge.to);
                 if found == valency {
                     return Some((length + 1, edge.to));
@@ -249,12 +243,14 @@ impl StateGraph {
         self.search.model_mut().delivery(&encoded, step.action)
     }
 
-    /// Returns the move in `state` that has the same receiver and sender as `like`.
-    pub fn find(&mut self, state: u32, like: &Delivery) -> Option<Move> {
-        self.moves(state).into_iter().find(|candidate| {
-            (candidate.delivery.to, candidate.delivery.from) == (like.to, like.from)
-        })
+    /// Returns the move in `state` that has this receiver and this sender.
+    pub fn find(&mut self, state: u32, pair: Endpoints) -> Option<Move> {
+        self.moves(state).into_iter().find(|candidate| candidate.delivery.pair() == pair)
     }
+}
+
+fn deliveries(graph: &Graph, state: u32) -> impl Iterator<Item = Edge> {
+    graph.actions(state).filter(|edge| edge.by.acting_process().is_some())
 }
 
 /// Returns the number of deliveries for which each state can stay undecided, up to [`LOOKAHEAD`].
@@ -262,7 +258,7 @@ fn longest_undecided(graph: &Graph) -> Vec<f64> {
     let mut longest = vec![0.0; graph.states() as usize];
     for _ in 0..LOOKAHEAD {
         let after = |state: u32| {
-            let edges = graph.actions(state).filter(|edge| edge.by.acting_process().is_some());
+            let edges = deliveries(graph, state);
             let longest_next = edges.map(|edge| longest[edge.to as usize]).reduce(f64::max);
             if graph.decided(state) != 0 {
                 0.0
@@ -286,8 +282,8 @@ fn decidable_by_deliveries(graph: &Graph) -> Vec<u8> {
         changed = false;
         for state in (0..graph.expanded()).rev() {
             let before = decidable[state as usize];
-            let edges = graph.actions(state).filter(|edge| edge.by.acting_process().is_some());
-            let after = edges.fold(before, |all, edge| all | decidable[edge.to as usize]);
+            let after = deliveries(graph, state)
+                .fold(before, |all, edge| all | decidable[edge.to as usize]);
             changed |= after != before;
             decidable[state as usize] = after;
         }

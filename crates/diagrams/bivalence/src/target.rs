@@ -2,10 +2,10 @@
 
 use super::execution::PendingMessage;
 use super::game::{self, Payload, event, name};
-use super::play::{self, Run, ScheduleInput, UserChoice};
+use super::play::{self, ScheduleInput, UserChoice};
 use super::protocol::Msg;
-use super::snapshot::{Endpoints, Snapshot};
-use super::state_graph::StateGraph;
+use super::report::ReportInput;
+use super::snapshot::Endpoints;
 use super::{sketch, text};
 use diagram_kit::parts::text::paragraph;
 use i18n::tr;
@@ -74,17 +74,7 @@ impl Field<'_> for ScheduleInput {
     }
 }
 
-/// The data needed to describe a target.
-pub struct TargetContext<'a> {
-    /// The protocol's state graph.
-    pub state_graph: &'a StateGraph,
-    /// The run.
-    pub run: &'a Run,
-    /// The state of the run at the playhead.
-    pub snapshot: &'a Snapshot,
-}
-
-impl TargetContext<'_> {
+impl ReportInput<'_> {
     /// Returns the full description of a target.
     pub fn describe(&self, target: &Target) -> Option<String> {
         if let Some(RunTarget::Message(id)) = target.decode() {
@@ -109,12 +99,10 @@ impl TargetContext<'_> {
     /// message and receiver of a delivery.
     pub fn related(&self, target: &Target) -> Vec<Target> {
         if let Some(RunTarget::Message(id)) = target.decode() {
-            return self.in_flight(id).filter(|message| message.is_ready).map_or_else(
-                Vec::new,
-                |message| {
-                    vec![BivalenceTarget::Pending(Deliverable(message.to, message.from)).into()]
-                },
-            );
+            let ready = self.in_flight(id).into_iter().filter(|message| message.is_ready);
+            return ready
+                .map(|it| BivalenceTarget::Pending(Deliverable(it.to, it.from)).into())
+                .collect();
         }
         if let Some(RunTarget::Process(id)) = target.decode() {
             let forms =

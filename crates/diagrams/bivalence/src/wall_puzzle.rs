@@ -7,7 +7,6 @@ use crate::wall::{Brick, PaintedWall, WallKind, WallTarget, text};
 use figure::names::node::marked;
 use figure::{Action, Headline, MenuItem, Metric, TextAlternative, Tone, Verdict, VerdictStatus};
 use i18n::tr;
-use machine::Time;
 use scene::{Glide, Rect, Scene, Target};
 
 /// The id of the wall's only check.
@@ -77,10 +76,6 @@ impl Puzzle for PaintedWall<'_> {
             _ => (0..wall.runs.len()).find_map(conflict),
         }
         .unwrap_or_else(|| self.headline().sentence)
-    }
-
-    fn moment(&self) -> Time {
-        Time::ZERO
     }
 
     /// Agreement never holds, because the wall leaves most runs out.

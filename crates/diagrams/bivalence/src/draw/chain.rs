@@ -35,7 +35,7 @@ pub fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
             scene.line(from.toward(at, reach), tip.toward(from, 4.0), line);
             scene.arrow_head(from, tip, 4.5, Style::fill(line.stroke.unwrap_or(Color::Red)));
         }
-        glyph::draw(scene, at, picture.status(step), (size, glyph::OPAQUE));
+        glyph::draw(scene, at, picture.status(step), size);
     }
     let status = text::after(now, text::possible_decisions(picture.status(now).valency));
     scene.fit_text(title, &[&status], TEXT.bold().middle());

@@ -15,8 +15,7 @@ use crate::target::BivalenceTarget;
 use crate::text;
 use figure::sentences;
 use i18n::{tr, translate};
-use model_checker::valency::Valency;
-use scene::{Color, Font, Hit, Point, Rect, Scene, Style, TextStyle, metrics};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TEXT, metrics};
 
 /// The smallest area that shows all steps in a grid instead of in tabs.
 const GRID_WIDTH: f32 = 760.0;
@@ -86,16 +85,14 @@ fn draw_all(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
 }
 
 fn draw_tabs(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
-    let font = Font { size: 13.0, bold: false };
     let (tab_gap, hit_padding, hit_height) = (16.0, 6.0, 26.0);
     let mut x = area.x + MARGIN;
     for (tab, id, label) in ExplanationTab::ALL {
         let label = translate(label);
-        let width = metrics::text_width(label, font);
+        let width = metrics::text_width(label, TEXT.font);
         let at = Point::new(x, area.y + 13.0);
         let is_selected = picture.tab == tab;
-        let text_style = TextStyle::new(13.0);
-        scene.text_middle(at, label, if is_selected { text_style } else { text_style.muted() });
+        scene.text_middle(at, label, if is_selected { TEXT } else { TEXT.muted() });
         if is_selected {
             let underline = at.offset(0.0, 9.0);
             scene.line(underline, underline.offset(width, 0.0), Style::stroke(Color::Ink, 1.5));
@@ -108,7 +105,7 @@ fn draw_tabs(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
 
 /// Draws a caption at the bottom of `area`. Each sentence has its own line, unless one is too long.
 pub(super) fn draw_caption(scene: &mut Scene, area: Rect, mut lines: Vec<String>) {
-    let text_style = TextStyle::new(13.0).middle();
+    let text_style = TEXT.middle();
     let room = area.w - 16.0;
     let fits = |text: &String| metrics::text_width(text, text_style.font) <= room;
     if !lines.iter().all(fits) {
@@ -130,16 +127,14 @@ fn glyph_radius(area: Rect) -> f32 {
 
 /// Names an event that is possible now, by the author's letter if its message has one.
 fn pending_name(picture: &Picture<'_>, (to, from): Endpoints) -> String {
-    let mut messages = picture.snapshot.messages.iter();
-    let message = messages.find(|it| it.is_ready && (it.to, it.from) == (to, from));
-    let letter = message.and_then(|message| picture.run.annotations.letter(message));
+    let message = picture.run.ready(picture.snapshot.step, (to, from));
+    let letter = message.and_then(|message| picture.run.annotations.letter(&message));
     letter.map_or_else(|| event(to, from), String::from)
 }
 
 fn draw_delay(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
-    let levels = &picture.snapshot.levels;
-    let current = levels.last().map(|level| level.status);
-    let (Some(delay), Some(current)) = (&picture.snapshot.delay, current) else {
+    let current = picture.status(picture.snapshot.step);
+    let Some(delay) = &picture.snapshot.delay else {
         heading(scene, area, tr!("Delaying a message"));
         let lines = vec![tr!("No message is left to deliver.").to_owned()];
         return draw_caption(scene, area, lines);
@@ -162,9 +157,9 @@ fn draw_delay(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     } else {
         let end = Point::new(top.x, area.y + area.h * 0.62);
         draw_edge(scene, (top, end, radius), (&name, true));
-        glyph::draw(scene, end, delay.if_delivered, (radius, glyph::OPAQUE));
+        glyph::draw(scene, end, delay.if_delivered, radius);
     }
-    glyph::draw(scene, top, current, (radius, glyph::OPAQUE));
+    glyph::draw(scene, top, current, radius);
     draw_caption(
         scene,
         area,
@@ -185,9 +180,9 @@ fn draw_detour(
     let (detour_share, immediate_share) = (0.27, 0.74);
     let right = Point::new(area.x + area.w * immediate_share, top.y + (bottom - top.y) * 0.5);
     draw_edge(scene, (top, right, radius), (&name, false));
-    glyph::draw(scene, right, delay.if_delivered, (radius, glyph::OPAQUE));
+    glyph::draw(scene, right, delay.if_delivered, radius);
     let text = text::short(delay.if_delivered.valency);
-    scene.text_middle(right.offset(radius + 8.0, 0.0), text, TextStyle::new(13.0));
+    scene.text_middle(right.offset(radius + 8.0, 0.0), text, TEXT);
     // A message that arrives too late is drawn as an extra step that changes nothing.
     let mut path: Vec<(String, ConfigStatus)> =
         delay.path.iter().map(|((to, from), status)| (event(*to, *from), *status)).collect();
@@ -207,13 +202,13 @@ fn draw_detour(
         let style = Style::stroke(Color::Red, 2.25);
         scene.line(from.toward(to, radius + EDGE_GAP), to.toward(from, radius + EDGE_GAP), style);
         let at = from.lerp(to, 0.5);
-        let text_style = TextStyle::new(13.0).bold().color(Color::Red);
+        let text_style = TEXT.bold().color(Color::Red);
         if index == 0 {
             scene.text_middle(at.offset(-LABEL_DX, -LABEL_RISE), label, text_style.end());
         } else if row_height > LABELLED_ROW_MIN || index + 1 == length {
             scene.text_middle(at.offset(12.0, 0.0), label, text_style);
         }
-        glyph::draw(scene, to, status, (radius, glyph::OPAQUE));
+        glyph::draw(scene, to, status, radius);
         from = to;
     }
 }
@@ -224,31 +219,21 @@ fn draw_edge(
     (from, to, radius): (Point, Point, f32),
     (name, is_chosen): (&str, bool),
 ) {
-    let style = if is_chosen {
-        Style::stroke(Color::Red, 2.25)
+    let (style, text_style) = if is_chosen {
+        (Style::stroke(Color::Red, 2.25), TEXT.bold().color(Color::Red))
     } else {
-        Style::stroke(Color::Gray, 1.5).dashed()
+        (Style::stroke(Color::Gray, 1.5).dashed(), TEXT.muted())
     };
     scene.line(from.toward(to, radius + EDGE_GAP), to.toward(from, radius + EDGE_GAP), style);
-    let text_style = if is_chosen {
-        TextStyle::new(13.0).bold().color(Color::Red)
-    } else {
-        TextStyle::new(13.0).muted()
-    };
-    let at = from.lerp(to, 0.5);
-    let points_left = to.x < from.x;
-    let text_style = if points_left { text_style.end() } else { text_style };
-    scene.text_middle(
-        at.offset(if points_left { -LABEL_DX } else { LABEL_DX }, -LABEL_RISE),
-        name,
-        text_style,
-    );
+    let (dx, text_style) =
+        if to.x < from.x { (-LABEL_DX, text_style.end()) } else { (LABEL_DX, text_style) };
+    scene.text_middle(from.lerp(to, 0.5).offset(dx, -LABEL_RISE), name, text_style);
 }
 
 fn draw_commuting(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     heading(scene, area, tr!("Two deliveries commute"));
-    let current = picture.snapshot.levels.last().map(|level| level.status);
-    let (Some(diamond), Some(current)) = (&picture.snapshot.diamond, current) else {
+    let current = picture.status(picture.snapshot.step);
+    let Some(diamond) = &picture.snapshot.diamond else {
         let lines =
             vec![tr!("No two pending deliveries go to different processes here.").to_owned()];
         return draw_caption(scene, area, lines);
@@ -273,14 +258,12 @@ fn draw_commuting(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         scene.line(from.toward(to, radius + EDGE_GAP), tip, style);
         scene.arrow_head(from, tip, 4.5, style);
         let at = from.lerp(to, 0.5);
-        let outside = if at.x < x { -9.0 } else { 9.0 };
-        let text_style = TextStyle::new(13.0);
-        let text_style = if at.x < x { text_style.end() } else { text_style };
+        let (outside, text_style) = if at.x < x { (-9.0, TEXT.end()) } else { (9.0, TEXT) };
         let away_from_middle = if at.y < middle { -4.0 } else { 4.0 };
         scene.text_middle(at.offset(outside, away_from_middle), name.as_str(), text_style);
     }
     for (at, status) in [(up, current), (left, sides[0]), (right, sides[1]), (down, *end)] {
-        glyph::draw(scene, at, status, (radius, glyph::OPAQUE));
+        glyph::draw(scene, at, status, radius);
     }
     let lines = if *same {
         vec![
@@ -300,15 +283,16 @@ const CHAIN: [u32; 8] = [0, 1, 3, 2, 6, 4, 5, 7];
 /// and a ring marks this run's inputs.
 fn draw_inputs(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     heading(scene, area, tr!("Some inputs are bivalent"));
-    let valencies = &picture.snapshot.inputs;
+    let graph = picture.state_graph;
+    let valencies: Vec<_> =
+        (0..1 << game::PROCESSES).map(|it| graph.valency(graph.start(it))).collect();
     let margin = 20.0;
     let pitch = (area.w - 2.0 * margin) / CHAIN.len() as f32;
     let radius = (pitch * 0.36).min(17.0);
     let body_top = area.y + 36.0;
     let y = body_top + (area.h - RESERVED_HEIGHT) * 0.42;
     let x = |index: usize| area.x + margin + pitch * (index as f32 + 0.5);
-    let valency =
-        |index: usize| valencies.get(CHAIN[index] as usize).copied().unwrap_or(Valency::Unknown);
+    let valency = |index: usize| valencies[CHAIN[index] as usize];
     let first_change = (0..CHAIN.len() - 1).find(|index| valency(*index) != valency(index + 1));
     for index in 0..CHAIN.len() - 1 {
         let (from, to) =
@@ -324,22 +308,15 @@ fn draw_inputs(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     let (ring_gap, digits_gap) = (5.0, 18.0);
     for (index, inputs) in CHAIN.into_iter().enumerate() {
         let position = Point::new(x(index), y);
-        if inputs == picture.snapshot.start {
-            scene.circle(
-                position,
-                radius * glyph::DIAMOND_SCALE + ring_gap,
-                Style::stroke(Color::Ink, 1.5),
-            );
+        if inputs == picture.run.inputs {
+            let ring_radius = radius * glyph::DIAMOND_SCALE + ring_gap;
+            scene.circle(position, ring_radius, Style::stroke(Color::Ink, 1.5));
         }
-        glyph::draw(
-            scene,
-            position,
-            ConfigStatus { valency: valency(index), decided: 0 },
-            (radius.max(glyph::LABELLED_SIZE), glyph::OPAQUE),
-        );
+        let status = ConfigStatus { valency: valency(index), decided: 0 };
+        glyph::draw(scene, position, status, radius.max(glyph::LABELLED_SIZE));
         let digits = format!("{inputs:03b}");
         let below = position.offset(0.0, radius * glyph::DIAMOND_SCALE + digits_gap);
-        scene.text_middle(below, digits.clone(), TextStyle::new(13.0).middle());
+        scene.text_middle(below, digits.clone(), TEXT.middle());
         let label = tr!(
             "Inputs {inputs}: {status}",
             inputs = text::inputs(inputs),
@@ -349,5 +326,5 @@ fn draw_inputs(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         let rect = Rect::around(position.offset(0.0, 8.0), (pitch / 2.0 - 1.0).min(22.0), 26.0);
         scene.add_hit(Hit::new(BivalenceTarget::Inputs(&digits), label, rect));
     }
-    draw_caption(scene, area, text::chain(&CHAIN, valencies, first_change));
+    draw_caption(scene, area, text::chain(&CHAIN, &valencies, first_change));
 }

@@ -48,7 +48,7 @@ pub fn draw_tree(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
 fn draw_subtree(scene: &mut Scene, future: &Future, strip: Rect, level: usize) {
     let pitch = strip.h / (DEPTH + 1) as f32;
     let at = Point::new(strip.center().x, strip.y + pitch * level as f32);
-    glyph::draw(scene, at, future.status, (SIZE, glyph::OPAQUE));
+    glyph::draw(scene, at, future.status, SIZE);
     if future.children.is_empty() {
         return draw_decisions(scene, future.status.valency, at, strip);
     }
@@ -77,7 +77,7 @@ fn draw_decisions(scene: &mut Scene, valency: Valency, leaf: Point, strip: Rect)
         if is_open || valency == only {
             let end = Point::new(leaf.x + if is_open { dx } else { 0.0 }, strip.bottom());
             scene.line(label.offset(0.0, HALF_LINE + 2.0), end, EDGE.dashed());
-            glyph::draw(scene, end, ConfigStatus { valency: only, decided }, (11.0, glyph::OPAQUE));
+            glyph::draw(scene, end, ConfigStatus { valency: only, decided }, 11.0);
         }
     }
 }
@@ -136,7 +136,7 @@ pub fn draw_flip(scene: &mut Scene, area: Rect) {
         let [before, after] = columns(row);
         scene.circle(before, SIZE, EDGE);
         draw_delivery(scene, before, after, MOVED);
-        glyph::draw(scene, after, ConfigStatus { valency, decided: 0 }, (SIZE, glyph::OPAQUE));
+        glyph::draw(scene, after, ConfigStatus { valency, decided: 0 }, SIZE);
         let (_, room) = row.split_left(after.x + CLEARANCE + 4.0 - row.x);
         scene.fit_text(room, &[valency_label(valency)], TEXT.bold());
     }
@@ -169,8 +169,8 @@ fn draw_moment(scene: &mut Scene, moment: &Moment, (row, size): (Rect, f32), is_
         let (from, to) = (before.offset(CLEARANCE, 0.0), after.offset(-CLEARANCE, 0.0));
         draw_arrow(scene, from, to, EDGE.dotted());
     }
-    glyph::draw(scene, before, moment.before, (size, glyph::OPAQUE));
-    glyph::draw(scene, after, moment.after, (size, glyph::OPAQUE));
+    glyph::draw(scene, before, moment.before, size);
+    glyph::draw(scene, after, moment.after, size);
     let (_, room) = row.split_left(after.x + CLEARANCE + 4.0 - row.x);
     let style = if is_chosen { TEXT.bold() } else { TEXT.muted() };
     scene.fit_text(room, &[text::possible_decisions(moment.after.valency)], style);

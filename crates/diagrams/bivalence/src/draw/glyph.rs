@@ -35,7 +35,12 @@ pub fn of(valency: Valency) -> (Shape, Color, &'static str) {
 }
 
 /// Draws a configuration. A ring marks a decision, and a cross marks two conflicting decisions.
-pub fn draw(scene: &mut Scene, at: Point, status: ConfigStatus, (size, alpha): (f32, u8)) {
+pub fn draw(scene: &mut Scene, at: Point, status: ConfigStatus, size: f32) {
+    draw_with_alpha(scene, at, status, size, OPAQUE);
+}
+
+/// Draws a configuration that may be faded.
+pub fn draw_with_alpha(scene: &mut Scene, at: Point, status: ConfigStatus, size: f32, alpha: u8) {
     let (shape, color, label) = of(status.valency);
     let hit_radius = if status.decided == 0 { size } else { size + RING_WIDTH };
     let symbol = symbol_id(status);

@@ -221,12 +221,8 @@ impl PathView<'_> {
         let exit = if is_current {
             state_graph.nearest(run.state(step), valency)
         } else {
-            let mut edges = state_graph.search().graph().actions(run.state(step));
-            edges
-                .find(|it| {
-                    it.by.acting_process().is_some() && state_graph.valency(it.to) == valency
-                })
-                .map(|edge| (1, edge.to))
+            let mut edges = state_graph.deliveries(run.state(step));
+            edges.find(|it| state_graph.valency(it.to) == valency).map(|edge| (1, edge.to))
         };
         let Some((length, state)) = exit.filter(|_| !is_taken) else { return };
         let to = Point::new(from.x, self.bands.of(valency).center().y);

@@ -13,6 +13,10 @@ use scene::{Color, Rect, Scene, Shape};
 /// The space below the chart.
 const CAPTION_HEIGHT: f32 = 42.0;
 
+/// The looks of the two exact curves.
+const RANDOM: (SeriesStyle, Color) = (SeriesStyle::Expected, Color::Ink);
+const ADVERSARY: (SeriesStyle, Color) = (SeriesStyle::Curve, Color::Red);
+
 /// Draws the chart, or a note if there are no probabilities.
 pub(super) fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     scene.is_provisional |=
@@ -35,19 +39,9 @@ pub(super) fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     let x = Axis::linear("", (0.0, last as f64), 8);
     let y = Axis::linear(title, (0.0, 100.0), 4);
     let series = [
-        exact(
-            curves,
-            tr!("series" => "chance"),
-            (SeriesStyle::Expected, Color::Ink),
-            &curves.random,
-        ),
+        exact(curves, tr!("series" => "chance"), RANDOM, &curves.random),
         measured(curves),
-        exact(
-            curves,
-            tr!("series" => "adversary"),
-            (SeriesStyle::Curve, Color::Red),
-            &curves.adversary,
-        ),
+        exact(curves, tr!("series" => "adversary"), ADVERSARY, &curves.adversary),
     ];
     LineChart { x: &x, y: &y, note: "", series: &series, rules: &[], selected: None }
         .draw_beside_a_table(scene, chart.inset(14.0, 6.0));

@@ -7,7 +7,7 @@
 
 use super::Picture;
 use crate::execution::{Execution, PendingMessage};
-use crate::game::{PROCESSES, name};
+use crate::game::{name, nodes};
 use crate::params::{CoinRule, Protocol};
 use crate::protocol::Msg;
 use crate::sketch;
@@ -28,10 +28,6 @@ const RADIUS: f32 = 17.0;
 const MESSAGE_RADIUS: f32 = 10.0;
 const HEARD: Style = Style::stroke(Color::Ink, 2.0);
 const DELAYED: Style = Style::stroke(Color::Red, 1.5).dashed();
-
-fn processes() -> impl Iterator<Item = NodeId> {
-    (0..PROCESSES).map(NodeId)
-}
 
 fn is_report(stage: u32) -> bool {
     stage % STAGES == 1
@@ -72,10 +68,10 @@ pub fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         let room = Rect::around(at, half_width, 17.0);
         scene.fit_text(room, &[round.title(stage)], TEXT.bold().middle());
     }
-    processes().for_each(|node| round.draw_lane(scene, node));
+    nodes().for_each(|node| round.draw_lane(scene, node));
     let mut delayed = Vec::new();
     for stage in 0..last {
-        processes().for_each(|node| delayed.extend(round.draw_broadcast(scene, node, stage)));
+        nodes().for_each(|node| delayed.extend(round.draw_broadcast(scene, node, stage)));
     }
     if delayed.is_empty() {
         return;
@@ -98,7 +94,7 @@ impl Round<'_> {
     }
 
     fn title(&self, stage: u32) -> &'static str {
-        let reached = || processes().filter_map(|node| self.value(node, stage));
+        let reached = || nodes().filter_map(|node| self.value(node, stage));
         let all_decided = reached().next().is_some() && reached().all(|it| it.fill == Fill::Solid);
         let repeats =
             |node| self.value(node, stage).is_some_and(|it| Some(it) == self.value(node, 0));
@@ -106,7 +102,7 @@ impl Round<'_> {
             0 => tr!("Vote"),
             _ if is_report(stage) => tr!("Report"),
             _ if all_decided => tr!("Decision"),
-            _ if processes().all(repeats) => tr!("Same votes again"),
+            _ if nodes().all(repeats) => tr!("Same votes again"),
             _ => tr!("Next vote"),
         }
     }
@@ -181,7 +177,7 @@ impl Round<'_> {
     fn draw_broadcast(&self, scene: &mut Scene, from: NodeId, stage: u32) -> Vec<(Point, String)> {
         let mut delayed = Vec::new();
         let Some(value) = self.value(from, stage) else { return delayed };
-        for to in processes().filter(|to| *to != from) {
+        for to in nodes().filter(|to| *to != from) {
             let is_it = |it: &PendingMessage| {
                 (it.from, it.to) == (from, to) && carried(it, stage).is_some()
             };

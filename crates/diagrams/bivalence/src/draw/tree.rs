@@ -14,10 +14,10 @@ use crate::text;
 use figure::RunTarget;
 use i18n::tr;
 use model_checker::valency::Valency;
-use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle, metrics};
+use scene::{Color, Hit, Point, Rect, Scene, Style, TEXT, TextStyle, metrics};
 
 /// The text style of a delivery's label.
-const NAME: TextStyle = TextStyle::new(13.0).bold();
+const NAME: TextStyle = TEXT.bold();
 
 /// The space above the first row and below the last row.
 const TOP_MARGIN: f32 = 64.0;
@@ -73,14 +73,8 @@ impl TreeLayout {
             levels.iter().filter_map(|level| level.taken.map(|(index, _)| &level.branches[index]));
         let widths = taken.map(|branch| metrics::text_width(&taken_name(branch), NAME.font));
         let labels_width = 2.0 * widths.fold(LABEL_WIDTH_MIN, f32::max);
-        Self {
-            area,
-            top,
-            row_height,
-            path_radius,
-            sibling_radius: (row_height * 0.17).min(11.0),
-            labels_width,
-        }
+        let sibling_radius = (row_height * 0.17).min(11.0);
+        Self { area, top, row_height, path_radius, sibling_radius, labels_width }
     }
 
     fn y(&self, row: usize) -> f32 {
@@ -185,14 +179,11 @@ fn draw_level(
         );
         scene.add_hit(hit.symbol("now"));
     }
-    glyph::draw(scene, position, level.status, (layout.path_radius, glyph::OPAQUE));
+    glyph::draw(scene, position, level.status, layout.path_radius);
     let target = BivalenceTarget::Configuration(level.step);
     let label = text::after(level.step, &text::status(level.status));
-    scene.add_hit(Hit::new(
-        target,
-        label,
-        Rect::around(position, layout.path_radius + 4.0, layout.path_radius + 4.0),
-    ));
+    let reach = layout.path_radius + 4.0;
+    scene.add_hit(Hit::new(target, label, Rect::around(position, reach, reach)));
 }
 
 /// Labels the arrow of the chosen delivery.
@@ -228,7 +219,7 @@ fn draw_sibling(
     curve(scene, from.offset(0.0, layout.path_radius), end, Style::stroke(Color::Line, 1.25));
     // A bivalent alternative would have served the adversary equally well. The others are faded.
     let alpha = if branch.status.valency == Valency::Bivalent { glyph::OPAQUE } else { FADED };
-    glyph::draw(scene, to, branch.status, (layout.sibling_radius, alpha));
+    glyph::draw_with_alpha(scene, to, branch.status, layout.sibling_radius, alpha);
     let (receiver, sender) = branch.pair();
     let input = ScheduleInput { at: level.step, choice: UserChoice::Deliver(receiver, sender) };
     let label = tr!(
@@ -265,18 +256,11 @@ fn draw_pending(
                 Hit::pointer_only(BivalenceTarget::Explained, label, rect).symbol("picked"),
             );
         }
-        glyph::draw(
-            scene,
-            to,
-            branch.status,
-            (layout.sibling_radius.max(glyph::LABELLED_SIZE), glyph::OPAQUE),
-        );
+        let radius = layout.sibling_radius.max(glyph::LABELLED_SIZE);
+        glyph::draw(scene, to, branch.status, radius);
         let (receiver, sender) = branch.pair();
         let name = event(receiver, sender);
-        let below = to.offset(
-            0.0,
-            layout.sibling_radius.max(glyph::LABELLED_SIZE) * glyph::DIAMOND_SCALE + 12.0,
-        );
+        let below = to.offset(0.0, radius * glyph::DIAMOND_SCALE + 12.0);
         let width = ((layout.area.w - PENDING_MARGINS) / count as f32).min(COLUMN_WIDTH_MAX);
         draw_name(scene, below, (&name, width));
         let target = BivalenceTarget::Pending(Deliverable(receiver, sender));
@@ -347,19 +331,13 @@ fn draw_captions(
         let shown = if picture.siblings { count } else { 1 };
         wide && layout.x(0, shown) - clearance > x + CAPTION_WIDTH
     };
+    let caption = |scene: &mut Scene, row: usize, title: &str, detail: &str| {
+        scene.text_middle(Point::new(x, positions[row].y - title_rise), title, TEXT.bold());
+        scene.text_middle(Point::new(x, positions[row].y + detail_drop), detail, TEXT.muted());
+    };
     if snapshot.levels[0].step == 0 && has_room(0) {
-        let inputs = tr!("inputs {inputs}", inputs = text::inputs(snapshot.start));
-        scene.text_middle(
-            Point::new(x, positions[0].y - title_rise),
-            inputs,
-            TextStyle::new(13.0).bold(),
-        );
-        let text = text::possible_decisions(snapshot.levels[0].status.valency);
-        scene.text_middle(
-            Point::new(x, positions[0].y + detail_drop),
-            text,
-            TextStyle::new(13.0).muted(),
-        );
+        let inputs = tr!("inputs {inputs}", inputs = text::inputs(picture.run.inputs));
+        caption(scene, 0, &inputs, text::possible_decisions(snapshot.levels[0].status.valency));
     }
     let row = snapshot.levels.len() - 1;
     let pending = match now.branches.len() {
@@ -367,13 +345,11 @@ fn draw_captions(
         count => tr!("{count} delivery possible" | "{count} possible" % count),
     };
     if row > 0 && has_room(row) {
-        let y = positions[row].y;
         let text = if picture.is_users_turn { tr!("your turn") } else { tr!("run" => "now") };
-        scene.text_middle(Point::new(x, y - title_rise), text, TextStyle::new(13.0).bold());
-        scene.text_middle(Point::new(x, y + detail_drop), pending, TextStyle::new(13.0).muted());
+        caption(scene, row, text, &pending);
     } else if now.branches.is_empty() {
         let below = positions[row].offset(0.0, layout.path_radius + 26.0);
-        scene.text_middle(below, pending, TextStyle::new(13.0).muted().middle());
+        scene.text_middle(below, pending, TEXT.muted().middle());
     }
 }
 

@@ -79,19 +79,14 @@ impl RunBuilder<'_> {
     pub(super) fn follow_order(&mut self) -> bool {
         let [(item, code), later @ ..] = self.order else { return false };
         let step = self.run.len();
-        let mut ready = self.run.executions[step as usize].messages();
-        ready.retain(|message| message.is_ready);
         let Item::Deliver { from, to, letter, is_late } = *item else {
-            if step >= self.until || !self.deliver_oldest(ready) {
+            if step >= self.until || !self.deliver_oldest() {
                 self.order = later;
             }
             return true;
         };
-        let message = if is_late {
-            self.run.overtaken(from, to)
-        } else {
-            ready.into_iter().find(|message| (message.from, message.to) == (from, to))
-        };
+        let message =
+            if is_late { self.run.overtaken(from, to) } else { self.run.ready(step, (to, from)) };
         if let Some(message) = message.filter(|message| self.deliver_message(message, is_late)) {
             self.run.annotations.letters.extend(letter.map(|letter| (message.id, letter)));
             self.order = later;
@@ -103,14 +98,15 @@ impl RunBuilder<'_> {
 
     /// Delivers the oldest message between processes that are not silent. Returns false if there is
     /// none, or if all of these processes have decided.
-    fn deliver_oldest(&mut self, mut ready: Vec<PendingMessage>) -> bool {
+    fn deliver_oldest(&mut self) -> bool {
         let step = self.run.len();
         let is_silent = |node| self.run.is_silent(node, step);
         let processes = self.run.executions[step as usize].summaries().into_iter().zip(0..);
         let undecided = processes.filter(|(it, _)| !it.dead && it.decided.is_none());
         let waiting: Vec<NodeId> =
             undecided.map(|(_, index)| NodeId(index)).filter(|node| !is_silent(*node)).collect();
-        ready.retain(|message| !is_silent(message.from) && !is_silent(message.to));
+        let mut ready = self.run.in_transit(step);
+        ready.retain(|it| it.is_ready && !is_silent(it.from) && !is_silent(it.to));
         // A process that has decided takes a step only if the others depend on it.
         machine::sort_by_key(&mut ready, |message| (!waiting.contains(&message.to), message.id));
         if waiting.is_empty() || ready.is_empty() {
@@ -135,7 +131,7 @@ impl RunBuilder<'_> {
         let (state, payload) = (self.state(), Payload::Message(message.payload.clone()));
         let outcome = (stable_hash(&(self.seed, self.run.len(), COIN_SALT)) % 2) as u32;
         let delivery = Delivery { to: message.to, from: message.from, outcome, payload };
-        match self.state_graph.find(state, &delivery).filter(|_| !is_late) {
+        match self.state_graph.find(state, delivery.pair()).filter(|_| !is_late) {
             Some(found) => self.deliver(&found, Chooser::Order),
             None if is_late || self.state_graph.decided(state) != 0 => {
                 let message = PendingMessage { is_ready: !is_late, ..message.clone() };

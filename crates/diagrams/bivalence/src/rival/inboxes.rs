@@ -2,9 +2,10 @@
 //! them, and below them the two claims.
 
 use super::claims::{Claims, Jump};
-use super::runs::{Comparison, nodes};
+use super::runs::Comparison;
 use crate::draw::cell;
 use crate::execution::PendingMessage;
+use crate::game::nodes;
 use crate::painting::Paint;
 use crate::protocol::Msg;
 use crate::sketch::name;

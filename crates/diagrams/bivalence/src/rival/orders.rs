@@ -4,14 +4,15 @@
 use super::VERDICT;
 use super::claims::order_titles;
 use super::inboxes;
-use super::runs::{Comparison, nodes};
+use super::runs::Comparison;
+use crate::game::nodes;
 use crate::painting::Paint;
 use crate::puzzle::Puzzle;
 use crate::sketch::name;
 use diagram_kit::agreement::notation::bit;
 use figure::{Headline, MenuItem, Metric, TextAlternative, Tone, Verdict, VerdictStatus};
 use i18n::tr;
-use machine::{NodeId, Time};
+use machine::NodeId;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Color, Glide, Rect, Scene, TEXT, Target, TextStyle};
 
@@ -72,10 +73,6 @@ impl Puzzle for Orders {
         let sentence = super::order_refutation(&name(self.silent));
         Headline::new(Tone::Violated, tr!("Two orders, one decision"), sentence)
             .explained_by(VERDICT)
-    }
-
-    fn moment(&self) -> Time {
-        Time::ZERO
     }
 
     fn verdicts(&self) -> Vec<Verdict> {

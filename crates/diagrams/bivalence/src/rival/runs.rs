@@ -3,7 +3,7 @@
 
 use crate::execution::{Execution, PendingMessage};
 use crate::futures::MOVED;
-use crate::game::{self, PROCESSES};
+use crate::game::{self, PROCESSES, nodes};
 use crate::knowledge;
 use crate::params::Params;
 use figure::knowledge::Observation;
@@ -25,11 +25,6 @@ pub const COLUMN: [(NodeId, NodeId); 4] = [(B, C), (C, B), (B, C), (C, B)];
 
 /// The largest number of deliveries with which two nodes try to decide without the third.
 const DELIVERIES_MAX: usize = 32;
-
-/// Returns all processes.
-pub fn nodes() -> impl Iterator<Item = NodeId> {
-    (0..PROCESSES).map(NodeId)
-}
 
 /// A run of the voting protocol.
 #[derive(Clone)]

@@ -6,7 +6,6 @@ use crate::execution::{Execution, ProcessSummary};
 use crate::game::{self, PROCESSES, Payload, detector};
 use crate::params::{CoinRule, CrashedProcess, Params, Protocol};
 use crate::protocol::Msg;
-use crate::snapshot::Endpoints;
 use checked_models::ben_or;
 use machine::NodeId;
 use model_checker::Action;

@@ -10,6 +10,7 @@ use super::moves::{Choice, Move};
 use super::run::{Game, VotingRun};
 use super::state::{self, State};
 use crate::draw::ExplanationTab;
+use crate::order::Settings;
 use diagram_kit::agreement::notation::bit;
 use diagram_kit::parts::text::series;
 use diagram_kit::voters::{self, Chooser, TIE};
@@ -51,9 +52,9 @@ pub struct Proof {
 }
 
 impl Proof {
-    /// Computes the runs of a step, if the four voters have that step.
-    pub fn new(tab: ExplanationTab) -> Option<Self> {
-        let step = match tab {
+    /// Computes the runs of a step, if the link asks for one that the four voters have.
+    pub fn of(settings: &Settings) -> Option<Self> {
+        let step = match settings.texts.proof.filter(|_| settings.values.has_voters())? {
             ExplanationTab::Starts => Step::Starts,
             ExplanationTab::Moments => Step::Moments,
             ExplanationTab::Orders => Step::Orders,

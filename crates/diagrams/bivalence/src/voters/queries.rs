@@ -1,15 +1,13 @@
 //! Answers a figure's questions about a run of the four voters.
 
-use super::FourVoters;
 use super::finding::{Finding, VotingOutcome, begun};
 use super::moves::{Choice, Move};
 use super::proof::Proof;
-use super::run::LATENCY;
+use super::run::{LATENCY, VotingRun};
 use diagram_kit::agreement::SketchStyle;
 use diagram_kit::agreement::notation::bit;
 use diagram_kit::parts::text::series;
 use diagram_kit::voters::{self, Chooser, Ending, Round};
-use figure::diagram::RunAt;
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::names::node::marked;
 use figure::run::Run as _;
@@ -24,28 +22,32 @@ use scene::Target;
 /// A run up to one time, and the step of the proof that replaces it.
 pub struct Query<'a> {
     /// The run.
-    pub at: RunAt<'a, FourVoters>,
+    pub run: &'a VotingRun,
+    /// The time.
+    pub now: Time,
+    /// The only voter whose inbox is shown, if there is one.
+    pub followed: Option<machine::NodeId>,
     /// The step of the proof.
     pub proof: Option<&'a Proof>,
 }
 
 impl Query<'_> {
-    fn outcome(&self) -> VotingOutcome<'_> {
-        VotingOutcome::of(self.at.run, self.at.now)
+    fn result(&self) -> VotingOutcome<'_> {
+        VotingOutcome::of(self.run, self.now)
     }
 
     /// Counts the votes that have arrived too late.
     fn ignored(&self) -> usize {
-        let deliveries = begun(self.at.run, self.at.now).iter().flat_map(|it| &it.deliveries);
+        let deliveries = begun(self.run, self.now).iter().flat_map(|it| &it.deliveries);
         deliveries
-            .filter(|it| it.purpose.ending == Some(Ending::Ignored) && it.due <= self.at.now)
+            .filter(|it| it.purpose.ending == Some(Ending::Ignored) && it.due <= self.now)
             .count()
     }
 
     fn decided(&self) -> Verdict {
-        let outcome = self.outcome();
+        let outcome = self.result();
         let sentence = outcome.headline().sentence;
-        let Some((at, _, value)) = self.at.run.record().decisions(self.at.now).next() else {
+        let Some((at, _, value)) = self.run.record().decisions(self.now).next() else {
             return Verdict::new("decided", tr!("undecided"), VerdictStatus::Unknown, sentence);
         };
         let label = tr!("decided {value}", value = bit(value));
@@ -54,10 +56,9 @@ impl Query<'_> {
 
     /// Checks that every vote of the rounds before the latest two has reached its running receiver.
     fn fair(&self) -> Verdict {
-        let rounds = begun(self.at.run, self.at.now);
+        let rounds = begun(self.run, self.now);
         let mut due = rounds[..rounds.len().saturating_sub(2)].iter().flat_map(|it| &it.deliveries);
-        let is_fair =
-            due.all(|it| it.due <= self.at.now && it.purpose.loss().is_none());
+        let is_fair = due.all(|it| it.due <= self.now && it.purpose.loss().is_none());
         let status = if is_fair { VerdictStatus::Holds } else { VerdictStatus::Violated };
         let reason =
             tr!("A late vote arrives too, and every running voter takes part in every round.");
@@ -66,7 +67,7 @@ impl Query<'_> {
     }
 
     fn row(&self, round: &Round) -> Vec<String> {
-        let (rounds, now) = (self.at.run.rounds(), self.at.now);
+        let (rounds, now) = (self.run.rounds(), self.now);
         let cell = |voter: machine::NodeId| {
             let Some(own) = rounds.ballots(round)[voter.index()] else {
                 return tr!("crashed").to_owned();
@@ -91,7 +92,7 @@ impl Account for Query<'_> {
         if let Some(proof) = self.proof {
             return proof.verdicts();
         }
-        let (record, now) = (self.at.run.record(), self.at.now);
+        let (record, now) = (self.run.record(), self.now);
         vec![
             self.decided(),
             record.agreement(now),
@@ -104,9 +105,9 @@ impl Account for Query<'_> {
         if let Some(proof) = self.proof {
             return proof.metrics();
         }
-        let outcome = self.outcome();
-        let first = self.at.run.record().decisions(self.at.now).next();
-        let round = first.map(|(at, ..)| (begun(self.at.run, at).len() - 1) as f64);
+        let outcome = self.result();
+        let first = self.run.record().decisions(self.now).next();
+        let round = first.map(|(at, ..)| (begun(self.run, at).len() - 1) as f64);
         vec![
             Metric::count("ties", tr!("rounds that ended in a tie"), outcome.ties().into()),
             Metric::count("late", tr!("late votes ignored"), self.ignored() as u64),
@@ -115,11 +116,11 @@ impl Account for Query<'_> {
     }
 
     fn tasks(&self) -> Vec<(&'static str, bool)> {
-        let (run, outcome) = (self.at.run, self.outcome());
+        let (run, outcome) = (self.run, self.result());
         let starts_tied =
             run.game.voters.inputs == voters::TIE && run.game.voters.rule == Rule::FirstThree;
         let is_played = starts_tied && !run.inputs().is_empty();
-        let has_crash = run.record().crashes(self.at.now) > 0;
+        let has_crash = run.record().crashes(self.now) > 0;
         vec![
             ("restore-tie", is_played && run.game.chooser == Chooser::Reader && outcome.ties() > 0),
             ("elect-one", is_played && !has_crash && outcome.finding == Finding::Decided(1)),
@@ -131,9 +132,9 @@ impl Account for Query<'_> {
         if let Some(proof) = self.proof {
             return proof.text_alternative();
         }
-        let shown = self.at.run.rounds().all.iter().take_while(|it| it.shown_from <= self.at.now);
+        let shown = self.run.rounds().all.iter().take_while(|it| it.shown_from <= self.now);
         TextAlternative {
-            caption: self.outcome().headline().sentence,
+            caption: self.result().headline().sentence,
             header: [tr!("round").to_owned()]
                 .into_iter()
                 .chain(voters::all().map(marked))
@@ -143,44 +144,43 @@ impl Account for Query<'_> {
     }
 
     fn narrate(&self) -> Vec<Cue> {
-        let (run, followed) = (self.at.run, self.at.params.values.followed.voter());
         match self.proof {
             Some(_) => Vec::new(),
-            None => voters::cues(run.rounds(), run.game.chooser, followed, self.at.now),
+            None => voters::cues(self.run.rounds(), self.run.game.chooser, self.followed, self.now),
         }
     }
 
     fn log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
-        self.at.run.narrator().log_lines(between)
+        self.run.narrator().log_lines(between)
     }
 
     fn detail_log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
-        self.at.run.narrator().detail_log_lines(between)
+        self.run.narrator().detail_log_lines(between)
     }
 
     fn sketch(&self, detail: Detail) -> Option<Sketch> {
         let style = SketchStyle { detail, timely: LATENCY, decisions_max: 1, refine: &|_, _| () };
-        Some(self.at.run.narrator().sketch(self.at.now, &style))
+        Some(self.run.narrator().sketch(self.now, &style))
     }
 
     fn knowledge(&self, node: &str) -> Result<Knowledge, Incomparable> {
-        self.at.run.narrator().knowledge(node, self.at.now)
+        self.run.narrator().knowledge(node, self.now)
     }
 
     fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
         figure::linking::EXPORTS.require();
-        self.at.run.narrator().trace(each);
+        self.run.narrator().trace(each);
     }
 }
 
 impl Objects for Query<'_> {
     fn describe(&self, target: &Target) -> Option<String> {
-        self.at.run.narrator().describe(target)
+        self.run.narrator().describe(target)
     }
 
     /// Offers to make a counted vote the late one, or to crash a voter in the round on the screen.
     fn menu(&self, target: &Target) -> Vec<MenuItem> {
-        let rounds = self.at.run.rounds();
+        let rounds = self.run.rounds();
         let action = |round: &Round, choice| {
             Action::Intervene(Move { after: round.number - 1, choice }.code())
         };
@@ -195,10 +195,10 @@ impl Objects for Query<'_> {
             }),
             Some(RunTarget::Process(name)) => {
                 let voter = voters::all().find(|it| it.to_string() == name);
-                voter.filter(|_| self.at.run.record().crashes(self.at.now) == 0).map(|voter| {
+                voter.filter(|_| self.run.record().crashes(self.now) == 0).map(|voter| {
                     let label = tr!("Crash {name}", name = marked(voter));
                     MenuItem::in_menu(
-                        action(rounds.shown_at(self.at.now), Choice::Crash(voter)),
+                        action(rounds.shown_at(self.now), Choice::Crash(voter)),
                         label,
                     )
                 })

@@ -180,10 +180,6 @@ impl VotingRun {
 impl Run for VotingRun {
     type Notation = MoveNotation;
 
-    fn warns_of_late_inputs(&self) -> bool {
-        true
-    }
-
     fn work(&mut self, _events: u32) -> bool {
         false
     }

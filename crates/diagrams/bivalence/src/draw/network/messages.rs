@@ -123,7 +123,7 @@ impl Painter<'_> {
         let Picture { run, motion, .. } = *self.picture;
         let turn = run.turns.get(motion.step as usize).filter(|_| !motion.has_arrived())?;
         let is_known = turn.by == Chooser::Adversary || motion.travel > 0.0;
-        (is_known && (turn.delivery.to, turn.delivery.from) == pair).then_some(turn.by)
+        (is_known && turn.delivery.pair() == pair).then_some(turn.by)
     }
 
     /// Draws the arrow from a message to its receiver.
