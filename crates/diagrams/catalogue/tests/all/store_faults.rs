@@ -122,3 +122,9 @@ fn the_result_counts_the_requests_that_the_picture_has() {
     let figure = run(&format!("{CAP}&n=3&lat=40ms&seed=732&ev=pC@0.85,ic1-1@0.95,ic2-0@1.25"));
     assert!(result(&figure).contains("1 of 2 requests was refused"), "{}", result(&figure));
 }
+
+#[test]
+fn a_leader_that_steps_down_again_is_no_recovery() {
+    let figure = run("cap?v=2&example=three-replicas&mode=cp&loss=28%25&crash=24");
+    assert_eq!(figure.report().headline.title, "Not available");
+}

@@ -357,8 +357,8 @@ fn length(text: &str) -> usize {
     plain.chars().count()
 }
 
-/// Returns true if the network has healed, and since then a request or an election has succeeded, or
-/// the replicas have caught up with their leader.
+/// Returns true if the network has healed, and since then a request has succeeded, or the present
+/// leader has been elected or has brought the replicas up to date.
 fn has_recovered(report: &ClusterReport<'_>) -> bool {
     let (heal, now) = (report.record.connectivity_at(report.now), report.now);
     let is_later_success =
@@ -369,8 +369,8 @@ fn has_recovered(report: &ClusterReport<'_>) -> bool {
     };
     !heal.is_partitioned
         && (report.operations().iter().any(is_later_success)
-            || won_by(now) > won_by(heal.at)
-            || report.leader_before(now).is_some() && report.record.heals.iter().any(is_catch_up))
+            || report.leader_before(now).is_some()
+                && (won_by(now) > won_by(heal.at) || report.record.heals.iter().any(is_catch_up)))
 }
 
 /// Returns remarks on a request that has found no leader, if none has been elected at all.
