@@ -274,7 +274,7 @@ fn a_missing_font_is_named_for_the_language() {
 fn the_plural_formula_and_the_tag_of_a_gettext_file_reach_every_output() {
     let po = "msgid \"\"\nmsgstr \"Language: sr@latin\\n\"\n\
               \"Plural-Forms: nplurals=2; plural=n==1;\\n\"\n\
-              msgid \"Loss on {count} link\"\nmsgid_plural \"Loss on {count} links\"\n\
+              msgid \"Blocked on {count} link\"\nmsgid_plural \"Blocked on {count} links\"\n\
               msgstr[0] \"SEVERAL {count}\"\nmsgstr[1] \"ONE {count}\"\n";
     let project = Project::new("formula", &STORY.replace("\"de\"", "\"sr_RS@latin\""), po);
     assert_has(
