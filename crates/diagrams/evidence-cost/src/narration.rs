@@ -123,16 +123,16 @@ impl MeasuredRun<'_> {
         let text = match trial.mistaken.map(marked) {
             Some(_) if self.is_lease() => {
                 tr!(
-                    "In a trial at {loss} loss, renewals are lost. {node}'s lease lapses without a crash."
+                    "In a separate trial at {loss} loss, {node}'s lease lapses without a crash. Another run follows, without loss."
                 )
             }
             Some(other) => {
                 tr!(
-                    "In a trial at {loss} loss, messages are lost. {other} wrongly suspects {node}."
+                    "In a separate trial at {loss} loss, {other} wrongly suspects {node}. Another run follows, without loss."
                 )
             }
             None => tr!(
-                "A trial at {loss} loss drops {lost} of {sent} messages. The measured run drops none."
+                "A separate trial at {loss} loss drops {lost} of {sent} messages. The measured run drops none."
             ),
         };
         let keys = trial.losses.iter().map(|it| KeyMessage {

@@ -153,6 +153,20 @@ impl<'a> LeaseOutcome<'a> {
         Headline::new(Tone::Measured, tr!("The lease outlasts the pause"), sentence)
     }
 
+    /// Returns true if the paused replica has received a write by `now`, and has neither refused it
+    /// nor sent it to the storage.
+    fn has_unsent_write(&self, now: Time) -> bool {
+        let sent = self.at.report.record.messages.sent_during(Time::ZERO, now);
+        sent.iter().any(|request| {
+            let Purpose::Write(value) = request.purpose else { return false };
+            let has_arrived = request.loss.is_none() && request.ended.is_some_and(|at| at <= now);
+            let is_handled = sent
+                .iter()
+                .any(|it| it.cause == Some(request.id) || it.purpose == Purpose::Copy(value));
+            request.to == pause::REPLICA && has_arrived && !is_handled
+        })
+    }
+
     /// Returns the title and the sentence of a run without a test.
     fn describe(&self, hindrance: Hindrance) -> (&'static str, String) {
         let ClusterAt { params, report, .. } = &self.at;
@@ -169,6 +183,14 @@ impl<'a> LeaseOutcome<'a> {
                 tr!("A crash ends the pause"),
                 tr!(
                     "{replica} crashed {elapsed} into its pause, so it never resumed in its old role.",
+                    elapsed = duration(elapsed.as_us())
+                ),
+            ),
+            Hindrance::CrashInPause(elapsed) if !self.has_unsent_write(pause::START + elapsed) => (
+                tr!("A crash ends the pause"),
+                tr!(
+                    "{replica} crashed {elapsed} into its pause, so this run does not test a write \
+                     after the pause.",
                     elapsed = duration(elapsed.as_us())
                 ),
             ),

@@ -23,6 +23,30 @@ pub enum FaultKind {
     Full,
 }
 
+/// The effect of the fault on a link that still delivers some messages.
+#[derive(Clone, Copy)]
+pub enum Degradation {
+    /// Some messages are lost, and the others take their usual time.
+    Loss,
+    /// Messages are late, and none is lost.
+    Delay,
+    /// Messages are late, and some are lost.
+    Both,
+}
+
+impl Degradation {
+    /// Classifies the fault settings.
+    pub fn of(params: &Params) -> Self {
+        if params.extra_delay == Time::ZERO {
+            Self::Loss
+        } else if params.loss.max(params.background_loss) == Ratio::ZERO {
+            Self::Delay
+        } else {
+            Self::Both
+        }
+    }
+}
+
 impl FaultKind {
     /// All kinds, in display order.
     pub const ALL: [Self; 5] =

@@ -6,7 +6,7 @@
 
 use super::beats::actors;
 use super::cause::{Diagnosis, has_heartbeats, pair_fact};
-use super::ground_truth::{FaultKind, LinkState};
+use super::ground_truth::{Degradation, FaultKind, LinkState};
 use super::params::HeartbeatChoice;
 use super::record::{ProcessEvent, ProcessEventKind, RaftEvent, SuspicionChange};
 use super::report::ReportInput;
@@ -188,10 +188,17 @@ impl ReportInput<'_> {
             }
             [LinkState::Dead, _] => one_way(&of, &by),
             [_, LinkState::Dead] => one_way(&by, &of),
-            [LinkState::Poor, _] | [_, LinkState::Poor] => tr!(
-                "The link between {by} and {of} is degraded. This fault adds its own loss or delay \
-                 to what the sliders set."
-            ),
+            [LinkState::Poor, _] | [_, LinkState::Poor] => match Degradation::of(self.params) {
+                Degradation::Loss => {
+                    tr!("The link between {by} and {of} is degraded: it loses some messages.")
+                }
+                Degradation::Delay => {
+                    tr!("The link between {by} and {of} is degraded: it delays messages.")
+                }
+                Degradation::Both => tr!(
+                    "The link between {by} and {of} is degraded: it delays messages, and loses some."
+                ),
+            },
             _ => tr!("The link between {by} and {of} works again."),
         })
     }

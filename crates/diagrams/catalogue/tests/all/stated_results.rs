@@ -101,3 +101,48 @@ fn a_text_names_the_event_that_its_run_has() {
     let reason = run(crashed).reason().expect("an answer").text;
     assert!(reason.contains("its receiver in Singapore had crashed"), "{reason}");
 }
+
+fn captions(link: &str) -> String {
+    run(link).narration().cues.iter().map(|cue| cue.text.as_str()).collect::<Vec<_>>().join(" ")
+}
+
+fn shows_at(link: &str, at: Time, label: &str) -> bool {
+    let mut figure = run(link);
+    figure.seek(at);
+    crate::first_screen::main_texts(&mut figure).iter().any(|text| text.contains(label))
+}
+
+#[test]
+fn late_votes_are_called_ignored_only_if_all_of_them_are() {
+    for (loss, is_ignored) in [(0, true), (31, false), (38, false)] {
+        let text = captions(&format!("flp-triangle?v=2&n=4&len=206ms&voters=on&loss={loss}%25"));
+        assert_eq!(text.contains("The late vote arrives, and is ignored"), is_ignored, "{text}");
+    }
+}
+
+#[test]
+fn a_link_that_only_loses_messages_is_not_called_late() {
+    let link = "partitions?v=2&loss=28%25";
+    assert!(captions(link).contains("is degraded: it loses some messages."));
+    assert!(shows_at(link, Time::s(5), "some messages are lost"));
+}
+
+#[test]
+fn the_label_of_a_link_names_its_silent_node() {
+    assert!(shows_at("partitions?v=2&nodes=2&crash=17ms", Time::s(3), "sends nothing"));
+}
+
+#[test]
+fn a_crash_erases_no_write_that_was_refused() {
+    let link = "evidence?v=2&clock=monotonic&buffer=250ms&resend=on&pause=2s&renew=100ms&\
+                loss=44%25&jitter=0%25&crash=58&down=100ms&pace=manual&timeout=100ms&tries=5&\
+                values=ordered&len=4s&seed=5&ev=ic1-1@0.56,ic3-1@2";
+    let sentence = run(link).report().headline.sentence;
+    assert!(sentence.contains("does not test a write after the pause"), "{sentence}");
+}
+
+#[test]
+fn the_first_caption_of_a_trial_says_that_it_is_a_separate_run() {
+    let text = captions("evidence-cost?v=2&life=10s&harm=200&loss=34%25");
+    assert!(text.contains("separate trial"), "{text}");
+}

@@ -3,7 +3,7 @@
 
 use super::{Picture, messages, status_symbol};
 use crate::cause::has_heartbeats;
-use crate::ground_truth::LinkState;
+use crate::ground_truth::{Degradation, LinkState};
 use crate::params::HeartbeatChoice;
 use crate::report::ReportInput;
 use crate::target::DetectorTarget;
@@ -217,14 +217,24 @@ fn draw_link_label(picture: &Picture<'_>, nodes: (NodeId, NodeId), room: Rect, s
     let has_heartbeats = params.method() != Method::Swim && params.topology == HeartbeatChoice::All;
     let down = picture.truth.down(now);
     let is_silent = down.contains(sender) || picture.run.playhead().paused(sender);
+    let node = text::id(sender);
+    let silence = [tr!("{node} sends nothing"), tr!("{node} is silent")];
     let (wordings, color) = match state {
-        _ if is_silent => ([tr!("nothing is sent"), tr!("silence")], Color::Muted),
+        _ if is_silent => (silence.each_ref().map(String::as_str), Color::Muted),
         LinkState::Dead if has_heartbeats => ([tr!("heartbeats lost"), tr!("lost")], Color::Red),
         LinkState::Dead => ([tr!("messages are lost"), tr!("lost")], Color::Red),
         _ if picture.run.playhead().is_holding(sender, receiver) => {
             ([tr!("messages are held"), tr!("held")], Color::Ink)
         }
-        LinkState::Poor => ([tr!("messages are late or lost"), tr!("late or lost")], Color::Ink),
+        LinkState::Poor => match Degradation::of(params) {
+            Degradation::Loss => {
+                ([tr!("some messages are lost"), tr!("some are lost")], Color::Ink)
+            }
+            Degradation::Delay => ([tr!("messages are late"), tr!("slow link")], Color::Ink),
+            Degradation::Both => {
+                ([tr!("messages are late or lost"), tr!("late or lost")], Color::Ink)
+            }
+        },
         _ if !has_heartbeats || down.contains(receiver) => {
             ([tr!("the link works"), tr!("link" => "works")], Color::Muted)
         }

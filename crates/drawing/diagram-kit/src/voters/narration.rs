@@ -114,13 +114,18 @@ impl Narrator<'_> {
                 sent: due,
                 ended: it.due,
             };
+            let all_are = |ending| late.clone().all(|it| it.purpose.ending == Some(ending));
             let text = match self.rounds.rule {
-                Rule::Timeout(_) => {
+                Rule::Timeout(_) if all_are(Ending::Counted) => {
                     tr!("Each voter waits for its late vote, which arrives before the timeout.")
                 }
-                _ => tr!(
+                Rule::Timeout(_) => tr!("A voter waits for its late vote only until the timeout."),
+                Rule::FirstThree | Rule::AtOnce if all_are(Ending::Ignored) => tr!(
                     "A voter counts only its first three votes. The late vote arrives, and is ignored."
                 ),
+                Rule::FirstThree | Rule::AtOnce => {
+                    tr!("A voter counts only its first three votes.")
+                }
             };
             cues.push(Cue::new(CueKind::Adopt, due, text).showing(late.map(key)));
         }
