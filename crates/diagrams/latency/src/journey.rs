@@ -17,7 +17,8 @@ pub const EVENTS_MAX: u64 = 40_000;
 pub enum Arrival {
     /// That replica has made the write.
     Written,
-    /// A message has carried the value, and the replica answered this long after the write began.
+    /// A message has carried the value, and the replica answered this long after the client sent
+    /// the first attempt of the write that reached a server.
     Carried(Time),
 }
 
@@ -271,13 +272,19 @@ fn arrival(
     let answer = hops.iter().find(
         |it| matches!(it.purpose, Purpose::Response(Outcome::Read(read, _)) if read == value),
     )?;
-    let mut copies = record.messages.sent_during(written, answer.sent).iter().filter(
+    let sent = record.messages.sent_during(written, answer.sent);
+    let mut copies = sent.iter().filter(
         |it| matches!(it.purpose, Purpose::Copy(copy) | Purpose::Repair(copy) if copy == value),
     );
     if copies.clone().next()?.from == answer.from {
         return Some(Arrival::Written);
     }
+    let attempt = sent.iter().find(|it| {
+        it.operation.is_some_and(|id| id.client == it.from)
+            && it.purpose.value() == Some(value)
+            && it.arrival().is_some()
+    })?;
     copies
         .any(|it| it.to == answer.from && it.arrival().is_some_and(|at| at <= answer.sent))
-        .then(|| Arrival::Carried(answer.sent - written))
+        .then(|| Arrival::Carried(answer.sent - attempt.sent))
 }

@@ -376,7 +376,7 @@ pub fn result_cue(racer: &RacingRead, params: &Params, report: &ClusterReport<'_
             };
             cue(CueKind::ReadResult, text)
         }
-        // The read succeeded, but at another time than its rival, so its value is left out.
+        // The read succeeded, but its value is not comparable with its rival's.
         None => cue(CueKind::ReadResult, tr!("The {name} takes {time}.")),
     };
     if racer.is_control { Cue { text: comparison(racer, is_lucky), ..result } } else { result }

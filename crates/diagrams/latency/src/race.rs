@@ -32,8 +32,9 @@ pub struct RacingRead {
     pub level: ConsistencyLevel,
     /// The read.
     pub read: Journey,
-    /// True if the read really began at the start of the race, so that its value is comparable.
-    pub is_simultaneous: bool,
+    /// True if the read really began at the start of the race, and after the same confirmed
+    /// write, so that its value is comparable.
+    pub is_comparable: bool,
     /// True if the read belongs to the control run.
     pub is_control: bool,
 }
@@ -78,7 +79,7 @@ impl RacingRead {
 
     /// Returns the value that the read returned, such as `x = 2`, if it is comparable.
     pub fn value(&self) -> Option<String> {
-        let value = self.read.value.filter(|_| self.is_simultaneous)?;
+        let value = self.read.value.filter(|_| self.is_comparable)?;
         Some(assignment(self.read.key, value))
     }
 }
@@ -272,9 +273,17 @@ fn race(params: &Params, read: &Journey, control: &Journeys) -> Option<Race> {
     let other = RacingRead {
         level: rival(level),
         is_control: true,
-        is_simultaneous: nearest.invoked == read.invoked,
+        is_comparable: nearest.invoked == read.invoked && !precedes_write(nearest, read),
         read: nearest.starting_at(read.invoked),
     };
-    let own = RacingRead { level, read: read.clone(), is_simultaneous: true, is_control: false };
+    let own = RacingRead { level, read: read.clone(), is_comparable: true, is_control: false };
     Some(Race { reads: if level == levels(level)[1] { [other, own] } else { [own, other] } })
+}
+
+/// Returns true if a `control` read lacks a write that was confirmed before the `shown` read, only
+/// because the control run had not confirmed that write.
+fn precedes_write(control: &Journey, shown: &Journey) -> bool {
+    let confirmed = |read: &Journey| read.last_write.filter(|it| it.is_finished).map(|it| it.value);
+    let newest = confirmed(shown);
+    newest.is_some() && confirmed(control) != newest && control.value != newest && !control.is_stale
 }

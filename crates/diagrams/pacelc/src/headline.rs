@@ -158,6 +158,13 @@ fn partition_failures(outcome: &PacelcOutcome<'_>) -> String {
     let (tally, whole, has_open) = failures(outcome, Phase::Partitioned);
     let (part, share) = (tally.failed, Measurement::share(tally.failure_rate));
     if tally.is_weighted(tally.requests) {
+        // A request that outlasts the run must not seem to have succeeded.
+        if has_open && outcome.at.report.now >= outcome.at.params.values.length {
+            let open = whole - tally.requests;
+            return tr!(
+                "During the partition, {part} of {whole} requests failed ({open} still waiting)."
+            );
+        }
         return tr!(
             "During the partition, {part} of {whole} requests failed (time-weighted {share})."
         );

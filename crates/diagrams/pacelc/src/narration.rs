@@ -73,7 +73,27 @@ pub fn narrate(at: ClusterAt<'_, Pacelc>, leaf_runs: Option<&LeafRuns>) -> Vec<C
         cues.extend(own);
     }
     cues.extend(lost_write(causes).map(|cue| cue.about(servers())));
+    for heal in narrator.faults().into_iter().filter(|cue| cue.kind == CueKind::Heal) {
+        keep_heal(&mut cues, heal_cue(report, &heal));
+    }
     cues
+}
+
+/// Narrates a heal whenever a later cue is narrated, which would otherwise seem to describe the
+/// partition.
+fn keep_heal(cues: &mut Vec<Cue>, heal: Cue) {
+    let later = cues.iter().filter(|cue| cue.at > heal.at).map(|cue| cue.is_optional);
+    let Some(is_optional) = later.reduce(|all, next| all && next) else { return };
+    match cues.iter_mut().find(|cue| cue.kind == CueKind::Heal && cue.at == heal.at) {
+        Some(cue) => cue.is_optional &= is_optional,
+        None => cues.push(Cue { is_optional, ..heal }),
+    }
+}
+
+/// Words a heal without the messages that follow it, which the leaves do not draw.
+fn heal_cue(report: &ClusterReport<'_>, cue: &Cue) -> Cue {
+    let servers = NodeSet::first(report.servers()).iter().map(|node| report.actor(node));
+    Cue::new(cue.kind, cue.at, tr!("The partition heals.")).about(servers).named(&cue.name)
 }
 
 /// Adapts the cue of a fault to the picture, or drops it if the picture does not show that fault.
@@ -95,14 +115,11 @@ fn fault_cue(at: ClusterAt<'_, Pacelc>, leaf_runs: Option<&LeafRuns>, cue: Cue) 
             Some(Cue { starts_episode: is_first, ..cue })
         }
         CueKind::Heal if is_forked && !is_drawn => None,
-        // The leaves do not draw the messages that follow a heal.
         CueKind::Heal => {
             let is_optional = at.run.setup().inputs.is_empty()
                 && report.record.lost_writes.is_empty()
                 && !report.has_crash_or_pause();
-            let servers = NodeSet::first(report.servers()).iter().map(|node| report.actor(node));
-            let heal = Cue::new(cue.kind, cue.at, tr!("The partition heals.")).about(servers);
-            Some(Cue { is_optional, ..heal.named(cue.name).outcome() })
+            Some(Cue { is_optional, ..heal_cue(report, &cue).outcome() })
         }
         _ => Some(cue),
     }

@@ -7,7 +7,7 @@ use machine::Time;
 use scene::metrics::text_width;
 use scene::{Anchor, Item, Rect, Scene, Target};
 
-fn scene(figure: &mut Figure, view: &str, width: f32) -> Scene {
+pub fn scene(figure: &mut Figure, view: &str, width: f32) -> Scene {
     let view = figure.entry().view_index(Some(view)).expect("a view");
     let mut scene = Scene::default();
     let height = if width < 400.0 { 330.0 } else { 460.0 };

@@ -217,3 +217,47 @@ fn the_captions_name_the_losses_that_delay_the_opening() {
         assert!(cues.iter().any(|cue| cue.text.contains(part)), "{part}: {cues:?}");
     }
 }
+
+/// Runs a race in which a crash makes the client retry its write of x = 2.
+fn retried_write(crashes: u32) -> Figure {
+    crate::helpers::run(&format!(
+        "latency?v=2&example=race&level=causal&crash={crashes}&len=5.051s\
+         &ev=ic1-1@0.6,ic1-1@1,ic3-0@1.651"
+    ))
+}
+
+fn narrates(figure: &Figure, text: &str) -> bool {
+    figure.narration().cues.iter().any(|cue| cue.text.replace('\u{a0}', " ").contains(text))
+}
+
+#[test]
+fn a_value_travels_only_from_the_attempt_that_reached_a_server() {
+    let figure = retried_write(48);
+    assert!(narrates(&figure, "x = 2 had 65"), "{:?}", figure.narration().cues);
+}
+
+#[test]
+fn a_control_read_states_no_value_from_before_a_confirmed_write() {
+    let figure = retried_write(49);
+    assert!(narrates(&figure, "read would take 932 ms"), "{:?}", figure.narration().cues);
+}
+
+#[test]
+fn the_name_of_a_replica_avoids_its_note() {
+    let mut figure = retried_write(48);
+    figure.seek(machine::Time::ms(3_194));
+    let scene = crate::agreeing_texts::scene(&mut figure, "curve", 640.0);
+    let areas = |part: &str| -> Vec<_> {
+        let texts = scene.items.iter().filter_map(|item| {
+            let scene::Item::Text { at, ref text, font, anchor, color } = *item else {
+                return None;
+            };
+            let style = scene::TextStyle { font, anchor, color };
+            text.contains(part).then(|| scene::label::extent(at, text, style))
+        });
+        texts.collect()
+    };
+    let (notes, names) = (areas("was down"), [areas("Virginia"), areas("Singapore")].concat());
+    assert!(!notes.is_empty() && !names.is_empty());
+    assert!(notes.iter().all(|note| names.iter().all(|name| !name.overlaps(*note))));
+}

@@ -58,7 +58,10 @@ fn the_share_of_failures_is_that_of_the_cut_off_clients_at_every_latency() {
             let mut figure = run(&link);
             figure.seek(Time::ms(7_900));
             let sentence = figure.report().headline.sentence;
-            assert!(sentence.contains("requests failed (time-weighted 40 %)"), "{link}: {sentence}");
+            assert!(
+                sentence.contains("requests failed (time-weighted 40 %)"),
+                "{link}: {sentence}"
+            );
         }
     }
 }
@@ -227,4 +230,18 @@ fn a_typical_read_that_fails_has_no_duration_in_the_result() {
     );
     let tree = picture(&mut figure, "tree");
     assert!(tree.contains("failed\n(typical read)"), "{tree}");
+}
+
+#[test]
+fn a_heal_is_narrated_before_a_later_election() {
+    let cues = run("pacelc?v=2&example=same-write&e=fast&crash=11").narration().cues;
+    let position = |text| cues.iter().position(|cue| cue.text.contains(text)).expect(text);
+    assert!(position("The partition heals") < position("wins a majority"), "{cues:?}");
+}
+
+#[test]
+fn requests_that_outlast_the_run_do_not_seem_to_have_succeeded() {
+    let sentence = run("pacelc?v=2&db=etcd&loss=19%25&crash=10").report().headline.sentence;
+    assert!(sentence.contains("3 of 14 requests failed (2 still waiting)"), "{sentence}");
+    assert!(sentence.contains("Loss and crashes"), "{sentence}");
 }

@@ -15,8 +15,9 @@ use diagram_kit::plot::Plot;
 use figure::names::node;
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
+use scene::label::extent;
 use scene::metrics::text_width;
-use scene::{Color, Playback, Point, Rect, Scene, Style, TextStyle, number};
+use scene::{Color, Item, Playback, Point, Rect, Scene, Style, TextStyle, number};
 
 /// The colour of the messages that a request waits for.
 pub const ROUTE: Color = Color::Cyan;
@@ -164,6 +165,13 @@ impl<'a> Pins<'a> {
         room.occupied.extend(boundaries.iter().map(|line| {
             let x = if line.h > line.w { line.center().x - name_width / 2.0 } else { line.x };
             Rect::new(x, line.y - 3.0, name_width + 8.0, 30.0)
+        }));
+        // It has also written a note beside each replica that has restarted.
+        room.occupied.extend(scene.items.iter().filter_map(|item| {
+            let Item::Text { at, ref text, font, anchor, color } = *item else { return None };
+            let middle = at.offset(0.0, -font.baseline_offset());
+            (text == tr!("was down"))
+                .then(|| extent(middle, text, TextStyle { font, anchor, color }))
         }));
         let pin_count = room.occupied.len();
         room.occupied.extend(dots.iter().map(|at| Rect::around(*at, 5.0, 5.0)));
