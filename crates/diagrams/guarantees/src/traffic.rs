@@ -7,6 +7,7 @@ use super::target::ChainTarget;
 use super::trips::{self, Trip};
 use diagram_kit::cast::{self, Client, Fill, Line, Message, Status, progress};
 use diagram_kit::lanes::LOST;
+use diagram_kit::network::loss_label;
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -247,6 +248,6 @@ pub fn draw_flights(flights: &[Flight], beat: &Beat, scene: &mut Scene) {
             let style = TextStyle::new(13.0).bold().middle().color(Color::Red);
             try_fit(scene, scene.bounds(), at, &texts, style);
         }
-        scene.add_hit(Hit::pointer_only(target, text::loss(loss), area).symbol(LOST));
+        scene.add_hit(Hit::pointer_only(target, loss_label(loss), area).symbol(LOST));
     }
 }

@@ -74,7 +74,7 @@ fn each_failure_slider_leaves_its_mark_at_the_result() {
     };
     for (key, value, mark) in [
         ("loss", "25%", "lost, retried"),
-        ("loss", "25%", "random loss"),
+        ("loss", "25%", "message lost"),
         ("crash", "42", "was down"),
         ("lat", "10ms", "wrote 2 in 22 ms"),
     ] {
