@@ -4,7 +4,7 @@
 //!
 //! `--baseline=DIR` also measures the built site in `DIR`, page by page, and prints each ratio to
 //! it. `--language=TAG` instead measures only the loading of the translated pages, and prints each
-//! ratio to the English page.
+//! ratio to the English page. `--responses` measures only the frames and the sliders, at full speed.
 
 use figure::{Entry, image};
 use flate2::{Compression, read::GzEncoder};
@@ -37,8 +37,9 @@ const PLAYBACKS: usize = 3;
 const ROUNDS: usize = 3;
 
 fn main() -> io::Result<()> {
-    let (options, wanted): (Vec<_>, Vec<_>) =
+    let (mut options, wanted): (Vec<_>, Vec<_>) =
         env::args().skip(1).partition(|arg| arg.starts_with('-'));
+    let is_brief = options.extract_if(.., |it| it == "--responses").count() > 0;
     let is_wanted = |entry: &&&Entry| wanted.is_empty() || wanted.iter().any(|id| id == entry.id);
     let copies = xtask::root().join("target/compressed-sites");
     let site = serve(&xtask::site::dist(), &copies.join("current"))?;
@@ -60,11 +61,17 @@ fn main() -> io::Result<()> {
     let sites: Vec<String> = [site].into_iter().chain(baseline.transpose()?).collect();
     let mut worst = BTreeMap::new();
     for entry in catalogue::ENTRIES.iter().filter(is_wanted) {
-        let loads = load_times(&sites, entry, LOADS);
-        let [fast, slowed] = [1, SLOWDOWN].map(|slowdown| response_times(&sites, entry, slowdown));
-        let charts = chart_times(&sites, entry);
-        let mut per_site = (0..sites.len())
-            .map(|at| [&loads[at][..], &fast[at], &slowed[at], &charts[at]].concat());
+        let mut per_site =
+            response_times(&sites, entry, 1).into_iter().map(Vec::from).collect::<Vec<_>>();
+        if !is_brief {
+            let loads = load_times(&sites, entry, LOADS);
+            let (slowed, charts) =
+                (response_times(&sites, entry, SLOWDOWN), chart_times(&sites, entry));
+            for (at, times) in per_site.iter_mut().enumerate() {
+                *times = [&loads[at][..], times, &slowed[at], &charts[at]].concat();
+            }
+        }
+        let mut per_site = per_site.into_iter();
         let (times, before) =
             (per_site.next().expect("the site"), per_site.next().unwrap_or_default());
         // A page without sliders has no time for them.
@@ -79,13 +86,14 @@ fn main() -> io::Result<()> {
             *largest = value.max(*largest);
         }
     }
-    if wanted.is_empty() || wanted.iter().any(|id| id == "write") {
+    let measures = |page| wanted.is_empty() && !is_brief || wanted.iter().any(|id| id == page);
+    if measures("write") {
         measure_typing(&sites[0]);
     }
-    if wanted.is_empty() || wanted.iter().any(|id| id == "databases") {
+    if measures("databases") {
         measure_answers(&sites[0]);
     }
-    if wanted.is_empty() || wanted.iter().any(|id| id == "try") {
+    if measures("try") {
         measure_searches(&sites);
     }
     for ((name, unit), value) in worst {
