@@ -10,7 +10,7 @@ use super::store::ObservableStore;
 use super::text;
 use figure::{Explanation, Headline, Reason, Tone, sentences};
 use i18n::tr;
-use machine::Time;
+use machine::{NodeSet, Time};
 use params::Parameters;
 use protocols::store::client::{Op, Outcome};
 use scene::number;
@@ -364,13 +364,24 @@ fn has_recovered(report: &ClusterReport<'_>) -> bool {
     let is_later_success =
         |it: &ClientOperation| it.answered_by(now) && it.ended.is_some_and(|at| at > heal.at);
     let won_by = |at| Elections::of(report.record, at).won;
-    let is_catch_up = |&(healed, converged): &(Time, Option<Time>)| {
-        healed == heal.at && converged.is_some_and(|at| healed < at && at <= now)
+    let has_converged = |&(healed, converged): &(Time, Option<Time>)| {
+        healed == heal.at && converged.is_some_and(|at| at <= now)
+    };
+    // Replicas that lack nothing, or that are down, converge without hearing from the leader.
+    let has_reached_all = |leader| {
+        let sent = report.record.messages.sent_during(heal.at, now).iter();
+        let arrived =
+            sent.filter(|it| it.from == leader && it.arrival().is_some_and(|at| at <= now));
+        let unreached = NodeSet::first(report.servers()).minus(arrived.map(|it| it.to).collect());
+        unreached.without(leader).is_empty()
+    };
+    let leads_all = |leader| {
+        won_by(now) > won_by(heal.at)
+            || report.record.heals.iter().any(has_converged) && has_reached_all(leader)
     };
     !heal.is_partitioned
         && (report.operations().iter().any(is_later_success)
-            || report.leader_before(now).is_some()
-                && (won_by(now) > won_by(heal.at) || report.record.heals.iter().any(is_catch_up)))
+            || report.leader_before(now).is_some_and(leads_all))
 }
 
 /// Returns remarks on a request that has found no leader, if none has been elected at all.
