@@ -207,7 +207,7 @@ impl Pictures {
         let mut steps = Vec::new();
         if let Some(story) = story {
             story::play(story, block, book, |it| {
-                steps.push(Picture::of_step(it, block, &style, book))
+                steps.push(Picture::of_step(it, block, &style, book));
             })?;
         }
         Ok(Self { title: title(entry), runs, steps })

@@ -80,7 +80,9 @@ impl Rasterizer {
     /// have been drawn as boxes.
     #[must_use]
     pub fn fonts_to_install(&self) -> Option<&'static [&'static str]> {
-        self.missing_characters().any(east_asian::contains).then(|| self.fonts.east_asian_families)
+        self.missing_characters()
+            .any(east_asian::contains)
+            .then_some(self.fonts.east_asian_families)
     }
 
     /// Returns the characters that have been drawn as boxes so far, sorted by code point.

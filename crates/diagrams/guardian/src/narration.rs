@@ -366,6 +366,38 @@ fn is_same_cause(a: &Fact, b: &Fact) -> bool {
     a.kind == b.kind && a.fields.iter().all(is_shared)
 }
 
+/// Returns the single cue of a write that only one of the runs confirms. A confirmed write has no
+/// response cue, so a cue in the other run means that the write failed there.
+fn confirmed_in_one_run(main: Request<'_>, control: Request<'_>) -> Option<Cue> {
+    for ((winner, success), (loser, failure)) in [(main, control), (control, main)] {
+        let is_confirmed_write =
+            matches!(success.op, Op::Write(..)) && success.answered_by(Time::MAX);
+        if let Some(failed) = loser.response(failure).filter(|_| is_confirmed_write) {
+            if main.0.script.starts_split && loser.on {
+                let text = tr!("With the mechanism, the write is not confirmed.");
+                let cue =
+                    Cue::new(CueKind::ConfirmedInOneRun, failed.at, text).about(failed.actors);
+                return Some(loser.adopt(cue.named(failed.name).outcome()));
+            }
+            let text = if winner.on {
+                tr!("The write is confirmed only with the mechanism.")
+            } else {
+                tr!("The write is confirmed only without the mechanism.")
+            };
+            let cause = loser.brief_cause(failure);
+            let cue = Cue::new(
+                CueKind::ConfirmedInOneRun,
+                failed.at.max(success.ended.unwrap_or_default()),
+                text,
+            )
+            .because(cause);
+            let cue = cue.named(failed.name).about(failed.actors);
+            return Some(loser.adopt(cue.outcome()));
+        }
+    }
+    None
+}
+
 /// Returns the cues for the responses to one request in both runs.
 fn responses(main: Request<'_>, control: Option<Request<'_>>) -> Vec<Cue> {
     let response = |(run, operation): Request<'_>| run.response(operation);
@@ -414,33 +446,8 @@ fn responses(main: Request<'_>, control: Option<Request<'_>>) -> Vec<Cue> {
             return vec![both.named(&cue.name).outcome()];
         }
     }
-    // A write that is confirmed in only one of the runs gets a single cue. A confirmed write has no
-    // response cue, so a cue in the other run means that the write failed there.
-    for ((winner, success), (loser, failure)) in [(main, control), (control, main)] {
-        let is_confirmed_write =
-            matches!(success.op, Op::Write(..)) && success.answered_by(Time::MAX);
-        if let Some(failed) = loser.response(failure).filter(|_| is_confirmed_write) {
-            if main_run.script.starts_split && loser.on {
-                let text = tr!("With the mechanism, the write is not confirmed.");
-                let cue =
-                    Cue::new(CueKind::ConfirmedInOneRun, failed.at, text).about(failed.actors);
-                return vec![loser.adopt(cue.named(failed.name).outcome())];
-            }
-            let text = if winner.on {
-                tr!("The write is confirmed only with the mechanism.")
-            } else {
-                tr!("The write is confirmed only without the mechanism.")
-            };
-            let cause = loser.brief_cause(failure);
-            let cue = Cue::new(
-                CueKind::ConfirmedInOneRun,
-                failed.at.max(success.ended.unwrap_or_default()),
-                text,
-            )
-            .because(cause);
-            let cue = cue.named(failed.name).about(failed.actors);
-            return vec![loser.adopt(cue.outcome())];
-        }
+    if let Some(cue) = confirmed_in_one_run(main, control) {
+        return vec![cue];
     }
     // A correct read yields to the other run's wrong or failed one, if there is one.
     let is_minor = [&own, &other].into_iter().flatten().any(|cue| cue.kind != CueKind::ReadResult);

@@ -290,7 +290,7 @@ impl ClusterDiagram for Latency {
                 scene.draw_panes(&mut |pane, scene| match pane.id {
                     figure::panes::SUMMARY => super::summary::draw(&curve, &report, scene),
                     super::curve::LEVELS => {
-                        scale = Some(curve.draw(pane.area, context.play, scene))
+                        scale = Some(curve.draw(pane.area, context.play, scene));
                     }
                     _ => track.draw(pane.area, context.play, scene),
                 });

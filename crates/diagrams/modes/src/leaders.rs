@@ -34,11 +34,10 @@ pub fn tenures(report: &ClusterReport<'_>) -> Vec<Tenure> {
                     current.transfer = Some((it.server, at));
                 }
                 EventKind::Noted(StoreEvent::Admin(AdminNote::TransferAborted(_))) => {
-                    current.transfer = None
+                    current.transfer = None;
                 }
                 EventKind::Crashed
-                | EventKind::Noted(StoreEvent::SteppedDown)
-                | EventKind::Noted(StoreEvent::Deposed(..)) => {
+                | EventKind::Noted(StoreEvent::SteppedDown | StoreEvent::Deposed(..)) => {
                     current.end = Some(at);
                 }
                 _ => {}

@@ -164,7 +164,7 @@ impl Causes<'_> {
     fn failover_before(self, at: Time) -> Option<(Time, NodeId)> {
         let past = self.report.record.events_until(at);
         let index = past.iter().rposition(|it| {
-            it.kind.note().and_then(|it| it.notable_kind()) == Some(CueKind::NewMaster)
+            it.kind.note().and_then(StoreEvent::notable_kind) == Some(CueKind::NewMaster)
         })?;
         let (promotion, later) = (&past[index], &past[index..]);
         let is_truncated = later

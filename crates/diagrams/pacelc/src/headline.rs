@@ -303,21 +303,24 @@ pub fn caption(outcome: &PacelcOutcome<'_>) -> String {
         Finding::Request(finding) => return finding.caption(&outcome.at.report),
         _ => return sentences(&plain_headline(outcome).sentence, fault.unwrap_or_default()),
     };
-    let [healthy, partitioned] = [outcome.otherwise, outcome.tallies[1]];
+    let partitioned = outcome.tallies[1];
     // With this finding, no request of the partition has failed at a running replica.
     if outcome.finding == Finding::StaleReads && (partitioned.failed > 0 || fault.is_some()) {
         let failures = tr!("Requests fail only where a message is lost or a replica is down.");
         return sentences(&first, fault.unwrap_or(failures));
     }
-    let median = healthy.typical_read();
-    if median == Measurement::Unfinished {
-        return first;
-    }
+    sentences(&first, &healthy_caption(outcome).unwrap_or_default())
+}
+
+/// Returns the caption's sentence about the typical read without a partition, once there is one.
+fn healthy_caption(outcome: &PacelcOutcome<'_>) -> Option<String> {
+    let healthy = outcome.otherwise;
+    let median = Some(healthy.typical_read()).filter(|it| *it != Measurement::Unfinished)?;
     // The time of a retried read consists mostly of timeouts, whatever its path.
     let is_direct =
         |read: &&ClientOperation| outcome.at.report.request(read).attempts().count() == 1;
     let read = typical_read(outcome.requests(Phase::Healthy)).filter(is_direct);
-    let second = match read.and_then(|read| outcome.causes().path(read)) {
+    Some(match read.and_then(|read| outcome.causes().path(read)) {
         _ if healthy.median_fails => typical_read_failed(),
         _ if healthy.stale > 0 => {
             tr!("Without a partition, a read takes {median}, but can be stale.")
@@ -333,6 +336,5 @@ pub fn caption(outcome: &PacelcOutcome<'_>) -> String {
             tr!("Otherwise, the read waits {median} for other replicas.")
         }
         Some(_) => tr!("Otherwise, a typical read waits {median} for other replicas."),
-    };
-    sentences(&first, &second)
+    })
 }

@@ -12,21 +12,26 @@ use i18n::tr;
 use protocols::store::client::Outcome;
 use store_kit::cluster::{ClientOperation, StoreFinding};
 
+/// Returns the reason for a failed request.
+fn failed_request(outcome: &PacelcOutcome<'_>, request: &ClientOperation) -> Reason {
+    let report = &outcome.at.report;
+    let home = report.name(report.receiver(request));
+    let mut reason = failure(request, &home).because(outcome.causes().of_outcome(request));
+    // The messages that keep a leader in office belong to no request, so no cause names them.
+    let is_unexplained = report.failure(request).is_some_and(|it| it.is_leaderless())
+        && reason.basis.causes.len() == 1;
+    let fault = outcome.fault_of(request).filter(|_| is_unexplained);
+    if let Some(fault) = fault.and_then(|it| it.enabled_by(&outcome.at.params.values)) {
+        reason.text = sentences(&reason.text, fault.sentence());
+    }
+    reason
+}
+
 /// Returns the reason for a finding, and highlights the leaf that shows it.
 pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
     let (report, causes) = (&outcome.at.report, outcome.causes());
     let home = |request: &ClientOperation| report.name(report.receiver(request));
-    let failed = |request| {
-        let mut reason = failure(request, &home(request)).because(causes.of_outcome(request));
-        // The messages that keep a leader in office belong to no request, so no cause names them.
-        let is_unexplained = report.failure(request).is_some_and(|it| it.is_leaderless())
-            && reason.basis.causes.len() == 1;
-        let fault = outcome.fault_of(request).filter(|_| is_unexplained);
-        if let Some(fault) = fault.and_then(|it| it.enabled_by(&outcome.at.params.values)) {
-            reason.text = sentences(&reason.text, fault.sentence());
-        }
-        reason
-    };
+    let failed = |request| failed_request(outcome, request);
     let (phase, mut reason) = match outcome.finding {
         Finding::LostWrites(_) => {
             let reason = Reason::new(

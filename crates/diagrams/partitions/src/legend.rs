@@ -35,7 +35,7 @@ pub const LEGEND: &[LegendSymbol] = &[
     }),
     symbol("dead", tr!(const "link that is down"), |scene| failed_link(scene, LINK)),
     symbol("one-way", tr!(const "link that works in one direction"), |scene| {
-        one_way_link(scene, LINK)
+        one_way_link(scene, LINK);
     }),
     symbol("cut", tr!(const "partition"), |scene| {
         zigzag(scene, (MIDDLE.offset(0.0, -8.0), MIDDLE.offset(0.0, 8.0)), 1.0, &[]);

@@ -121,6 +121,10 @@ fn the_result_of_modes_says_what_the_replica_did_with_its_requests() {
         let is_true = match effect {
             "It had already refused a request before then." => has(true, true),
             "In degraded mode, it then refused a request." => has(false, true),
+            "It then refused a request, but the refusal was lost." => {
+                let mut losses = Past(&events).of_kind(Lost);
+                has(false, true) && losses.any(|it| says(it, &["refused"]))
+            }
             "It kept accepting requests in degraded mode." => has(false, false),
             _ => effect == "Only then did it enter degraded mode.",
         };
@@ -130,7 +134,7 @@ fn the_result_of_modes_says_what_the_replica_did_with_its_requests() {
         }
         seen.insert(effect.to_owned());
     }
-    assert_eq!(seen.len(), 4, "{seen:?}");
+    assert_eq!(seen.len(), 5, "{seen:?}");
 }
 
 #[test]

@@ -127,7 +127,10 @@ fn the_run_without_majorities_is_not_blocked_for_lacking_one() {
     while figure.work(10_000) {}
     let texts = picture(&mut figure, "comparison");
     let (without, _) = texts.split_once("With majority").expect("two panels");
-    assert!(without.contains("Blocked") && without.contains("1 of 2 required"), "{without}");
+    assert!(
+        without.contains("A knows no leader") && !without.contains("of 3 required"),
+        "{without}"
+    );
 }
 
 #[test]

@@ -95,8 +95,7 @@ fn hide_idle_decisions(sketch: &mut Sketch) {
     messages.retain(|it| {
         let receiver = sketch.actors[it.to].look(it.sent);
         let is_known = receiver.is_some_and(|look| look.value.fill == Fill::Solid);
-        let is_cut_off =
-            it.ending.is_lost() && sketch.cuts_at(it.sent).contains(&(it.from, it.to));
+        let is_cut_off = it.ending.is_lost() && sketch.cuts_at(it.sent).contains(&(it.from, it.to));
         let is_idle = is_known || is_cut_off || it.ending == Ending::Undeliverable;
         it.value.fill != Fill::Solid || !is_idle
     });
