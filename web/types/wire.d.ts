@@ -576,19 +576,6 @@ label: string,
 settings: Array<[string, string]>, };
 
 /**
- * The effects of a reader's change of a setting.
- */
-export type Adjustment = {
-/**
- * The problem with the value, if there is one.
- */
-warning?: Issue,
-/**
- * The new time of the playhead, if the change has moved it.
- */
-moment?: number, };
-
-/**
  * The party that directs the playhead. If several apply, the last of this list directs it.
  */
 export type Director = "reader" | "author" | "task" | "cycle";
@@ -1018,7 +1005,7 @@ caption?: string,
  */
 explanation?: Explanation,
 /**
- * A sentence that says so if the figure shows a sampled run in place of the reader's own.
+ * A sentence about the run: it is a sampled one, or random faults have changed its result.
  */
 note?: string,
 /**
