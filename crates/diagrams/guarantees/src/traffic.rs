@@ -218,7 +218,7 @@ fn loss_labels(loss: LossReason) -> [&'static str; 2] {
             [tr!("lost, retried"), tr!("message" => "lost")]
         }
         LossReason::Cut => [tr!("blocked, retried"), tr!("message" => "blocked")],
-        LossReason::Down => [tr!("replica down, retried"), tr!("replica down")],
+        LossReason::Down => [tr!("replica down"); 2],
     }
 }
 

@@ -333,8 +333,13 @@ fn mode_changes(params: &Params, report: &ClusterReport<'_>, periods: &[ModePeri
         Change { at, server, heard, transition }
     };
     let changes: Vec<_> = report.mode_changes().take(CHANGES_MAX).map(classify).collect();
-    let groups = changes
-        .chunk_by(|a, b| a.transition == b.transition && b.at - a.at <= params.detection / 2);
+    // One cue has one time, which must not move a change across a partition or a heal.
+    let network = |at| report.record.connectivity_at(at).at;
+    let groups = changes.chunk_by(|a, b| {
+        a.transition == b.transition
+            && b.at - a.at <= params.detection / 4
+            && network(a.at) == network(b.at)
+    });
     let mut cues = Vec::new();
     for group in groups {
         // Playback pauses at the end of the cue, where the last new period must have begun.

@@ -66,11 +66,14 @@ impl Gathering<'_> {
         lost
     }
 
-    /// Names the fault that has stopped the request's first undelivered message, with all links or
+    /// Names the fault that has stopped most of the request's undelivered messages, with all links or
     /// replicas at which that fault has struck.
     pub fn fault_label(&self, report: &ClusterReport<'_>) -> Option<String> {
         let mut losses = self.first_losses(report.now);
-        let reason = losses.first()?.loss?;
+        let ended = self.messages.iter().filter(|it| it.ended <= Some(report.now));
+        let reasons = ended.filter_map(|it| it.loss);
+        let count_of = |reason: &LossReason| reasons.clone().filter(|it| it == reason).count();
+        let reason = reasons.clone().max_by_key(count_of)?;
         losses.retain(|it| it.loss == Some(reason));
         let count = losses.len();
         Some(match reason {

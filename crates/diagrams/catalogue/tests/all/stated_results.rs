@@ -114,7 +114,7 @@ fn shows_at(link: &str, at: Time, label: &str) -> bool {
 
 #[test]
 fn late_votes_are_called_ignored_only_if_all_of_them_are() {
-    for (loss, is_ignored) in [(0, true), (31, false), (38, false)] {
+    for (loss, is_ignored) in [(0, true), (31, false), (38, false), (41, false)] {
         let text = captions(&format!("flp-triangle?v=2&n=4&len=206ms&voters=on&loss={loss}%25"));
         assert_eq!(text.contains("The late vote arrives, and is ignored"), is_ignored, "{text}");
     }
@@ -145,4 +145,14 @@ fn a_crash_erases_no_write_that_was_refused() {
 fn the_first_caption_of_a_trial_says_that_it_is_a_separate_run() {
     let text = captions("evidence-cost?v=2&life=10s&harm=200&loss=34%25");
     assert!(text.contains("separate trial"), "{text}");
+}
+
+#[test]
+fn a_caption_does_not_move_a_change_of_mode_past_the_heal() {
+    // A and C start their recovery before the heal, and B after it.
+    let text = captions("modes?v=2&example=silence&crash=21");
+    assert!(
+        text.contains("start recovery") && !text.contains("A, B and C hear a majority"),
+        "{text}"
+    );
 }

@@ -94,6 +94,8 @@ impl Narrator<'_> {
             .filter(is_shown)
             .filter(|it| it.purpose.ending != Some(Ending::Unreceived));
         let late = deliveries.clone().filter(|it| self.rounds.is_late(it));
+        // A vote that is lost on its way no longer counts as late.
+        let has_loss = deliveries.clone().any(|it| it.purpose.loss().is_some());
         let due =
             deliveries.map(|it| it.due).min().unwrap_or(round.shown_from).max(round.shown_from);
         let holds_at = round.shown_from + (due - round.shown_from) * 3 / 4;
@@ -114,7 +116,8 @@ impl Narrator<'_> {
                 sent: due,
                 ended: it.due,
             };
-            let all_are = |ending| late.clone().all(|it| it.purpose.ending == Some(ending));
+            let all_are =
+                |ending| !has_loss && late.clone().all(|it| it.purpose.ending == Some(ending));
             let text = match self.rounds.rule {
                 Rule::Timeout(_) if all_are(Ending::Counted) => {
                     tr!("Each voter waits for its late vote, which arrives before the timeout.")
