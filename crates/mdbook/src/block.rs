@@ -314,7 +314,7 @@ impl Block {
         };
         let known_keys = known_keys();
         let Some(&key) = known_keys.iter().find(|known| **known == key) else {
-            return Err(mistakes::unknown_option(text, &known_keys, self));
+            return Err(mistakes::unknown_option(text, &known_keys, &self.link, self.entry()));
         };
         let is_repeatable = key == "expect";
         if !is_repeatable && self.option(key).is_some() {

@@ -1,6 +1,5 @@
 //! The messages about a line or an id that an author has guessed. Each says what to write instead.
 
-use crate::block::Block;
 use figure::Entry;
 use params::Link;
 
@@ -29,15 +28,15 @@ pub fn check_first_line(line: &str) -> Result<(), String> {
     ))
 }
 
-/// Returns the message about a line that is no option of a block.
-pub fn unknown_option(line: &str, options: &[&str], block: &Block) -> String {
+/// Returns the message about a line that is no option of the block with this `link` and diagram.
+pub fn unknown_option(line: &str, options: &[&str], link: &str, entry: Option<&Entry>) -> String {
     let (key, value) = split(line);
     if options.contains(&key) {
         return format!("an option has = between its key and its value; write {key} = \"{value}\"");
     }
-    let setting = block.entry().and_then(|it| it.controls_named(key).first().map(|spec| spec.id));
+    let setting = entry.and_then(|it| it.controls_named(key).first().map(|spec| spec.id));
     if let Some(id) = setting.or(Link::is_common_key(key).then_some(key)) {
-        let separator = if block.link.contains('?') { '&' } else { '?' };
+        let separator = if link.contains('?') { '&' } else { '?' };
         return format!(
             "unknown option {key:?}; a setting belongs in the link on the first line, so add \
              {separator}{id}={value} to it"
