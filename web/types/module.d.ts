@@ -177,10 +177,6 @@ export class Player {
      */
     add_sampled_run(link: string, seed: number, values: Float64Array | number[]): void;
     /**
-     * Sets a parameter as a reader's control does. See [`Figure::adjust`].
-     */
-    adjust(id: string, text: string): wire.Adjustment;
-    /**
      * Describes the picture at the playhead, optionally with the result.
      */
     alt_text(with_result: boolean): string;
