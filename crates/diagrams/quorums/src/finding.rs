@@ -173,10 +173,9 @@ impl Outcome for QuorumOutcome<'_> {
                 Headline::new(Tone::Violated, tr!("Forged value accepted"), sentence)
                     .explained_by(NOTHING_FORGED.id)
             }
-            Finding::Missed(_) => Headline {
-                title: tr!("A read missed a write").to_owned(),
-                ..self.store.headline(report)
-            },
+            Finding::Missed(_) => {
+                self.store.headline(report).retitled(tr!("A read missed a write"))
+            }
             Finding::Fresh(read, shared) => self.fresh_headline(read, shared),
             Finding::Store => self.store.headline(report),
         })

@@ -90,6 +90,8 @@ pub struct Entry {
     pub bare_shows_sketch: bool,
     /// The deleted views, whose ids open their successors.
     pub retired: &'static [Retired],
+    /// The deleted panes, whose ids open their successors.
+    pub retired_panes: &'static [crate::panes::RetiredPane],
     /// True if clients use registers. Runs then have a history to export, and an imported history
     /// can be checked and drawn in the same way.
     pub history: bool,
@@ -153,6 +155,7 @@ impl Entry {
             sketcher: None,
             bare_shows_sketch: true,
             retired: &[],
+            retired_panes: &[],
             history: false,
             // Messages, processes and operations, by the prefixes of `RunTarget`.
             causal: &["m", "n", "o"],

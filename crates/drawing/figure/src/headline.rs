@@ -28,6 +28,14 @@ pub struct Headline {
     pub tone: Tone,
     /// A short verdict, such as "Not linearizable".
     pub title: String,
+    /// The title in plain words, such as "A read was stale", if `title` is a technical term.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub plain: Option<String>,
+    /// The technical term, such as "PC/EC", if `title` is in plain words.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub term: Option<String>,
     /// One sentence that supports the verdict, with its full stop.
     pub sentence: String,
     /// The id of the verdict that explains the result in full, if there is one.
@@ -39,7 +47,7 @@ pub struct Headline {
 impl Headline {
     /// Creates a result that refers to no verdict.
     pub fn new(tone: Tone, title: impl Into<String>, sentence: impl Into<String>) -> Self {
-        Self { tone, title: title.into(), sentence: sentence.into(), verdict: None }
+        Self { tone, title: title.into(), sentence: sentence.into(), ..Self::default() }
     }
 
     /// Creates a result that takes its tone from a verdict, and refers to that verdict.
@@ -56,12 +64,37 @@ impl Headline {
     #[must_use]
     pub fn at_end(self) -> Self {
         match self.tone {
-            Tone::Waiting => Self {
-                tone: Tone::Measured,
-                title: tr!("No result in this run").to_owned(),
-                ..self
-            },
+            Tone::Waiting => {
+                Self { tone: Tone::Measured, ..self }.retitled(tr!("No result in this run"))
+            }
             _ => self,
+        }
+    }
+
+    /// Replaces the title, together with its plain words or its term.
+    #[must_use]
+    pub fn retitled(self, title: impl Into<String>) -> Self {
+        Self { title: title.into(), plain: None, term: None, ..self }
+    }
+
+    /// Puts plain words above the title, which is a technical term.
+    #[must_use]
+    pub fn plainly(self, plain: impl Into<String>) -> Self {
+        Self { plain: Some(plain.into()), term: None, ..self }
+    }
+
+    /// Puts a technical term below the title, which is in plain words.
+    #[must_use]
+    pub fn termed(self, term: impl Into<String>) -> Self {
+        Self { plain: None, term: Some(term.into()), ..self }
+    }
+
+    /// Returns the plain title, and the technical term below it if there is one.
+    #[must_use]
+    pub fn lines(&self) -> (&str, Option<&str>) {
+        match &self.plain {
+            Some(plain) => (plain, Some(&self.title)),
+            None => (&self.title, self.term.as_deref()),
         }
     }
 

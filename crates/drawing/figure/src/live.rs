@@ -228,8 +228,7 @@ impl Figure {
         warnings.extend(entry.view_index(link.view.as_deref()).err());
         let names = Names::parse(&link.names, &mut warnings).with_aliases(entry.process);
         self.names = names.with_known_labels(entry.labels, &mut warnings);
-        self.pane_state =
-            PaneState::new(crate::panes::parse(&link.panes, entry.panes, &mut warnings));
+        self.pane_state = PaneState::new(crate::panes::parse(&link.panes, entry, &mut warnings));
         let notes = crate::notes::parse(&link.notes, &mut warnings);
         let is_late = link.moment.is_some_and(|moment| link.since > Some(moment));
         if is_late {

@@ -6,6 +6,7 @@ mod layout;
 
 pub(crate) use layout::Layout;
 
+use crate::Entry;
 use i18n::{tr, translate};
 use params::Warning;
 use scene::Scene;
@@ -29,8 +30,11 @@ pub struct Pane {
     pub size_min: (f32, f32),
     /// The place among other panes.
     pub place: Place,
-    /// True if a link without the key `panes` shows the pane.
+    /// True if the pane is part of the picture that a link without the key `panes` shows.
     pub is_default: bool,
+    /// False if a page offers no tab for the pane while it is not part of that picture. Neighbouring
+    /// panes with the same group label share one tab.
+    pub has_tab: bool,
     /// A parameter and the value that it must have for the pane to exist.
     pub when: Option<(&'static str, &'static str)>,
     /// A parameter and the value that it must have for the pane to be shown by default. A picture
@@ -66,6 +70,7 @@ impl Pane {
             size_min,
             place,
             is_default: true,
+            has_tab: true,
             when,
             default_when,
             default_unless: &[],
@@ -129,15 +134,27 @@ impl Label {
     }
 }
 
+/// A deleted pane's id, and the ids of the panes that open in its place.
+pub type RetiredPane = (&'static str, &'static [&'static str]);
+
 /// Reads the value of the key `panes`. Returns the ids in the order of their declarations, and adds
 /// a warning for each unknown one.
-pub(crate) fn parse(
+pub(crate) fn parse(text: &str, entry: &Entry, warnings: &mut Vec<Warning>) -> Vec<&'static str> {
+    parse_among(text, entry.panes, entry.retired_panes, warnings)
+}
+
+fn parse_among(
     text: &str,
     declared: &[Pane],
+    retired: &[RetiredPane],
     warnings: &mut Vec<Warning>,
 ) -> Vec<&'static str> {
-    let named: Vec<String> =
-        text.split(',').map(|id| id.trim().to_lowercase()).filter(|id| !id.is_empty()).collect();
+    let successors = |id: String| match retired.iter().find(|(old, _)| *old == id) {
+        Some((_, successors)) => successors.iter().map(|it| (*it).to_owned()).collect(),
+        None => vec![id],
+    };
+    let ids = text.split(',').map(|id| id.trim().to_lowercase()).filter(|id| !id.is_empty());
+    let named: Vec<String> = ids.flat_map(successors).collect();
     let known = declared.iter().map(|pane| pane.id);
     if named.iter().any(|id| known.clone().all(|it| it != id)) {
         let ids = known.clone().collect::<Vec<_>>().join(", ");
@@ -162,10 +179,11 @@ mod tests {
     fn ids_are_read_leniently_and_an_unknown_one_is_reported() {
         let read = |text, declared| {
             let mut warnings = Vec::new();
-            (parse(text, declared, &mut warnings), warnings.len())
+            (parse_among(text, declared, &[("old", &["stage"])], &mut warnings), warnings.len())
         };
         assert_eq!(read(" Summary,stage,,summary", &PANES), (vec!["stage", SUMMARY], 0));
         assert_eq!(read("tree,summary", &PANES), (vec![SUMMARY], 1));
+        assert_eq!(read("summary,old", &PANES), (vec!["stage", SUMMARY], 0));
         assert_eq!(read("", &PANES), (vec![], 0));
         assert_eq!(read("stage", &[]), (vec![], 1));
     }

@@ -17,7 +17,7 @@ impl Figure {
         if let Some(initial) = title.get_mut(..1) {
             initial.make_ascii_uppercase();
         }
-        Headline { tone: Tone::Measured, title, ..headline }
+        Headline { tone: Tone::Measured, ..headline }.retitled(title)
     }
 
     /// Drops the chosen metric with a warning if the run lacks it. The list of metrics is complete

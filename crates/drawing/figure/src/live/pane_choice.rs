@@ -111,7 +111,7 @@ impl Figure {
     /// Returns a warning if a pane is unknown. The known ones are still chosen.
     pub fn set_panes(&mut self, ids: &str) -> Result<(), Warning> {
         let mut warnings = Vec::new();
-        self.pane_state.chosen = panes::parse(ids, self.entry.panes, &mut warnings);
+        self.pane_state.chosen = panes::parse(ids, self.entry, &mut warnings);
         warnings.pop().map_or(Ok(()), Err)
     }
 

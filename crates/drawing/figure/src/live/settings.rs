@@ -22,7 +22,7 @@ pub fn repaired(link: &Link, entry: &Entry, params: &Params, events: u64) -> Lin
         warnings.extend(params.normalize());
         params.start(&link.ev, events, &mut warnings);
         Names::parse(&link.names, &mut warnings);
-        crate::panes::parse(&link.panes, entry.panes, &mut warnings);
+        crate::panes::parse(&link.panes, entry, &mut warnings);
         crate::notes::parse(&link.notes, &mut warnings);
         let is_unknown = |id: &&String| *id != NO_EXAMPLE && entry.example(id).is_none();
         warnings.len() + link.example.iter().filter(is_unknown).count()
