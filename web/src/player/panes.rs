@@ -25,13 +25,18 @@ impl Player {
         self.figure.set_pane_tabs(has_tabs);
     }
 
+    /// Decides whether the panes outside the default picture get tabs, as on a page.
+    pub fn offer_other_panes(&mut self, offers_others: bool) {
+        self.figure.offer_other_panes(offers_others);
+    }
+
     /// Returns the smallest height at which the present view shows all its panes, if it has panes.
     #[must_use]
     pub fn stacked_height(&self, width: f32) -> Option<f32> {
         self.figure.stacked_height(self.frame.view, width)
     }
 
-    /// Returns the tabs of the main picture, whichever view is open. There are none if all its panes fit.
+    /// Returns the tabs of the main picture, whichever view is open. A single tab is left out.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.PaneTab[]")]
     pub fn pane_tabs(&self) -> JsValue {
@@ -43,7 +48,7 @@ impl Player {
         self.figure.open_pane(id);
     }
 
-    /// Opens the tab that draws most of the targets.
+    /// Opens the tab of the picture that draws most of the targets.
     pub fn open_pane_with(&mut self, targets: Vec<String>) {
         self.figure.open_pane_with(&parse_targets(targets), self.frame);
     }

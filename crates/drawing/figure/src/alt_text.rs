@@ -23,8 +23,7 @@ pub fn alt_text(figure: &Figure, view: usize, with_result: bool) -> String {
     // A table's caption is either a title or whole sentences.
     let is_sentence = caption.trim_end_matches(scene::metrics::LINE_BREAK).ends_with(['.', '。']);
     let state = if is_sentence { caption } else { tr!("title as a sentence" => "{caption}.") };
-    let panes =
-        if view == MAIN_VIEW && figure.has_chosen_panes() { figure.panes() } else { Vec::new() };
+    let panes = if view == MAIN_VIEW { figure.chosen_panes() } else { Vec::new() };
     let state = panes.iter().rfold(state, |text, pane| sentences(translate(pane.about), &text));
     let text = sentences(&state, event.as_deref().unwrap_or_default());
     if !with_result {

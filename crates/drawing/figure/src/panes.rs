@@ -84,7 +84,7 @@ impl Pane {
     }
 }
 
-/// The panes that a picture shows together, if it has no room for all chosen panes.
+/// The panes that a figure shows together, while it has others behind tabs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct PaneTab {
@@ -92,7 +92,11 @@ pub struct PaneTab {
     pub label: &'static str,
     /// The ids of its panes.
     pub panes: Vec<&'static str>,
-    /// True if the picture shows this tab.
+    /// False if the tab is a page's offer of panes that are not part of its picture.
+    pub is_in_picture: bool,
+    /// True if the tab is open until another is chosen.
+    pub is_initial: bool,
+    /// True if the figure shows this tab.
     pub is_open: bool,
 }
 

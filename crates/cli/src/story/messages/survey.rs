@@ -129,6 +129,7 @@ impl Survey<'_> {
 
     fn see_moment(&mut self, figure: &mut Figure, view: usize, floor: Place) {
         let mut targets = BTreeSet::new();
+        figure.offer_other_panes(true);
         for (width, height, print) in SIZES {
             let mut scene = Scene { print, ..Scene::default() };
             let frame = Frame { width, height, view, zoom: 1.0 };

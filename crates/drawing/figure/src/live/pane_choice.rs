@@ -1,7 +1,10 @@
-//! The panes that a figure's main picture has, and the tab that it shows if they do not all fit.
+//! The panes that a figure's main picture has, and their tabs.
+//!
+//! A picture is divided into tabs if its panes do not all fit. A page adds tabs for the *other panes*,
+//! which are not part of its picture.
 
 use super::Figure;
-use crate::panes::{self, Layout, Pane, PaneChoice, PaneTab};
+use crate::panes::{self, Layout, Pane, PaneChoice, PaneTab, SUMMARY};
 use crate::{Frame, MAIN_VIEW};
 use i18n::{tr, translate};
 use params::{Link, Warning};
@@ -19,14 +22,31 @@ pub(super) struct PaneState {
     open: &'static str,
     /// False if the picture must show all its panes at once.
     pub(super) has_tabs: bool,
+    /// True if the other panes have tabs too, unless the link chooses the panes.
+    offers_others: bool,
     /// The factor by which the last picture was scaled down.
     pub(super) scale: f32,
 }
 
 impl PaneState {
     pub(super) fn new(chosen: Vec<&'static str>) -> Self {
-        Self { chosen, open: "", has_tabs: true, scale: 1.0 }
+        Self { chosen, open: "", has_tabs: true, offers_others: false, scale: 1.0 }
     }
+}
+
+/// The tabs of a frame. Those of the picture come first.
+#[derive(Default)]
+struct Tabs {
+    panes: Vec<Vec<Pane>>,
+    /// The number of tabs into which the picture is divided.
+    picture_count: usize,
+    /// The index of the tab that is open until another is chosen.
+    initial: usize,
+    open: usize,
+}
+
+fn is_same_group(pane: &Pane, next: &Pane) -> bool {
+    pane.group_label == next.group_label
 }
 
 /// Returns the name of a tab with these panes, of which there is at least one.
@@ -89,9 +109,29 @@ impl Figure {
         })
     }
 
-    /// Returns true if the link has chosen the panes.
-    pub fn has_chosen_panes(&self) -> bool {
-        !self.pane_state.chosen.is_empty()
+    /// Returns the panes that the link or the reader has chosen in place of the default picture.
+    pub fn chosen_panes(&self) -> Vec<Pane> {
+        if !self.pane_state.chosen.is_empty() {
+            return self.panes();
+        }
+        let others = self.other_panes();
+        let mut groups = others.chunk_by(is_same_group);
+        let open = groups.find(|group| group.iter().any(|it| it.id == self.pane_state.open));
+        open.unwrap_or_default().to_vec()
+    }
+
+    /// Returns true if the figure shows the default picture of a page.
+    fn offers_other_panes(&self) -> bool {
+        let PaneState { has_tabs, offers_others, .. } = self.pane_state;
+        has_tabs && offers_others && self.existing_choice().is_empty()
+    }
+
+    /// Returns the other panes that have tabs. A picture that is drawn whole has none.
+    fn other_panes(&self) -> Vec<Pane> {
+        let mut panes = if self.offers_other_panes() { self.available_panes() } else { Vec::new() };
+        let has_picture = panes.iter().any(|pane| pane.is_default);
+        panes.retain(|pane| has_picture && pane.has_tab && !pane.is_default);
+        panes
     }
 
     /// Returns the panes among which an author can choose.
@@ -131,6 +171,11 @@ impl Figure {
         self.pane_state.has_tabs = has_tabs;
     }
 
+    /// Decides whether the other panes get tabs beside the default picture, as on a page.
+    pub fn offer_other_panes(&mut self, offers_others: bool) {
+        self.pane_state.offers_others = offers_others;
+    }
+
     /// Returns the smallest height at which a view shows all its panes, if it has panes.
     pub fn stacked_height(&self, view: usize, width: f32) -> Option<f32> {
         let panes = self.panes();
@@ -138,28 +183,34 @@ impl Figure {
             .then(|| Layout::new(&panes, &self.available_panes(), width).height_min().ceil())
     }
 
-    /// Returns the tabs of a frame. There are none if it shows all its panes.
+    /// Returns the tabs of a frame. A single tab is left out.
     pub fn pane_tabs(&self, frame: Frame) -> Vec<PaneTab> {
-        let (tabs, open) = self.tabs_and_open_index(frame);
+        let Tabs { panes: tabs, picture_count, initial, open } = self.tabs(frame);
         let tab = |(index, panes): (usize, &Vec<Pane>)| PaneTab {
-            label: tab_label(panes),
+            label: match (index, picture_count) {
+                (0, 1) => translate(self.entry.views[MAIN_VIEW].label),
+                _ => tab_label(panes),
+            },
             panes: panes.iter().map(|pane| pane.id).collect(),
+            is_in_picture: index < picture_count,
+            is_initial: index == initial,
             is_open: index == open,
         };
         tabs.iter().filter(|_| tabs.len() > 1).enumerate().map(tab).collect()
     }
 
-    /// Opens the tab that has the pane with this id. An unknown id opens the first tab.
+    /// Opens the tab that has the pane with this id. An unknown id opens the initial tab.
     pub fn open_pane(&mut self, id: &str) {
         self.pane_state.open =
             self.entry.panes.iter().find(|it| it.id == id).map_or("", |it| it.id);
     }
 
-    /// Opens the tab that draws most of the targets. The open tab stays if no other draws more.
+    /// Opens the tab of the picture that draws most of the targets. The open tab stays if no other
+    /// draws more.
     pub fn open_pane_with(&mut self, targets: &[Target], frame: Frame) {
         let targets: Vec<Target> = targets.iter().map(|it| self.resolved(it)).collect();
         let (mut scene, mut best) = (Scene::default(), ((0, true), self.pane_state.open));
-        for tab in self.pane_tabs(frame) {
+        for tab in self.pane_tabs(frame).into_iter().filter(|it| it.is_in_picture || it.is_open) {
             self.pane_state.open = tab.panes[0];
             self.draw(frame, &mut scene);
             let is_drawn = |target: &&Target| scene.hits.iter().any(|hit| hit.matches(target));
@@ -171,22 +222,31 @@ impl Figure {
         self.pane_state.open = best.1;
     }
 
-    fn tabs_and_open_index(&self, frame: Frame) -> (Vec<Vec<Pane>>, usize) {
-        let panes = self.panes();
-        if panes.is_empty() || frame.view != MAIN_VIEW {
-            return (Vec::new(), 0);
+    fn tabs(&self, frame: Frame) -> Tabs {
+        let picture = self.panes();
+        if picture.is_empty() || frame.view != MAIN_VIEW {
+            return Tabs::default();
         } else if !self.pane_state.has_tabs {
-            return (vec![panes], 0);
+            return Tabs { panes: vec![picture], picture_count: 1, ..Tabs::default() };
         }
-        let tabs = Layout::tabs(&panes, &self.available_panes(), (frame.width, frame.height));
-        let open = tabs.iter().position(|tab| tab.iter().any(|it| it.id == self.pane_state.open));
-        (tabs, open.unwrap_or(0))
+        let (declared, size) = (self.available_panes(), (frame.width, frame.height));
+        let mut panes = Layout::tabs(&picture, &declared, size);
+        let picture_count = panes.len();
+        for group in self.other_panes().chunk_by(is_same_group) {
+            panes.extend(Layout::tabs(group, &declared, size));
+        }
+        let index_of = |id: &str| panes.iter().position(|tab| tab.iter().any(|it| it.id == id));
+        // A page that must divide its picture opens on the part that makes most sense alone.
+        let is_initial = |index: &usize| *index < picture_count && self.offers_other_panes();
+        let initial = index_of(SUMMARY).filter(is_initial).unwrap_or(0);
+        let open = index_of(self.pane_state.open).unwrap_or(initial);
+        Tabs { panes, picture_count, initial, open }
     }
 
     /// Returns the factor by which a frame is scaled down, and the places of its panes before that.
     pub(super) fn place_panes(&self, frame: Frame) -> (f32, Vec<PlacedPane>) {
-        let (tabs, open) = self.tabs_and_open_index(frame);
-        let Some(panes) = tabs.get(open) else { return (1.0, Vec::new()) };
+        let tabs = self.tabs(frame);
+        let Some(panes) = tabs.panes.get(tabs.open) else { return (1.0, Vec::new()) };
         let (declared, mut scale) = (self.available_panes(), 1.0);
         loop {
             let (width, height) = (frame.width / scale, frame.height / scale);
