@@ -56,7 +56,6 @@ export class Results {
       notes?.colors.show(report.values ?? []);
       notes?.tasks?.follow(report);
       transport.moments.showPartitions(report.marks);
-      transport.moments.showEarlierOutcome(report.earlier_outcome);
       figure.changed();
     }
     // A replay may have ended since the last new report.

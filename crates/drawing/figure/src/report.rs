@@ -116,10 +116,6 @@ pub struct Report {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub note: Option<&'static str>,
-    /// The time at which the outcome was before the reader changed the network, if it has moved.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "types", ts(optional, type = "number"))]
-    pub earlier_outcome: Option<Time>,
     /// The label of the result before the reader's last change, if that result was different.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]

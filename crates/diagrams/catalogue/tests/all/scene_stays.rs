@@ -52,9 +52,6 @@ fn a_slower_network_stretches_the_stale_read() {
 fn a_much_slower_network_shows_timeouts_and_its_cure_returns_the_stale_read() {
     let mut figure = moved(cap_with_quorums(), &[("lat", "300ms")]);
     assert_eq!(title(&figure), "Not available");
-    // A setting without effect moves the playhead to the moment of the undisturbed run.
-    let undisturbed = moved(cap_with_quorums(), &[("tries", "3")]);
-    assert_eq!(figure.report().earlier_outcome, Some(undisturbed.now()));
     let explanation = figure.report().explanation.expect("a cause");
     let cause = explanation.cause.replace('\u{a0}', " ");
     assert!(cause.contains("takes 600 ms, but a client waits only 400 ms"), "{cause}");

@@ -3,7 +3,7 @@
 use super::Figure;
 use super::experiment::resting_time;
 use super::harmless_faults::FaultEffect;
-use super::script::{Plan, without_faults};
+use super::script::without_faults;
 use crate::TraceEvent;
 use crate::{Account, Clock, InterventionRecord, LogLine, Mark, MarkKind, Narration, Outcome};
 use crate::{Explanation, Reason, Report, TextAlternative, VerdictStatus};
@@ -98,11 +98,6 @@ impl Figure {
             caption,
             explanation,
             note,
-            earlier_outcome: self
-                .plan
-                .as_ref()
-                .filter(|_| self.timing.script.is_some())
-                .and_then(Plan::earlier_outcome),
             scenario: self.scenario_status(),
             values: account.colored_values(),
             verdicts,

@@ -51,7 +51,6 @@ struct Intended {
     params: Params,
     chosen: Time,
     outcome: TestResult,
-    shown_at: Time,
 }
 
 /// A run of a script that is ready to be shown.
@@ -62,8 +61,6 @@ pub struct Plan {
     pub script: Stretched,
     /// The time of the outcome.
     pub outcome_at: Time,
-    /// The time of the intended outcome.
-    intended_at: Time,
     /// The time from which the run is derailed, if it is.
     derailed_at: Option<Time>,
     /// True if the run still has the intended violation.
@@ -205,8 +202,7 @@ impl Script {
                 None => (known_script, known_run),
             };
             let outcome = experiment.outcome_in(run, script);
-            let shown_at = resting_time(run, outcome.at).unwrap_or(outcome.at);
-            self.intended = Some(Intended { params, chosen, outcome, shown_at });
+            self.intended = Some(Intended { params, chosen, outcome });
         }
         self.intended.as_ref()
     }
@@ -260,7 +256,6 @@ impl Script {
         Some(Plan {
             outcome_at,
             keeps_point,
-            intended_at: intended.shown_at,
             derailed_at: derailed_at.map(|at| at.min(outcome_at)),
             restoring_settings: restoring_settings.collect(),
             params,
@@ -270,13 +265,6 @@ impl Script {
 }
 
 impl Plan {
-    /// Returns the time of the intended outcome, if the conditions have moved the outcome visibly.
-    pub fn earlier_outcome(&self) -> Option<Time> {
-        let distance = self.outcome_at.as_us().abs_diff(self.intended_at.as_us());
-        let end = self.script.end();
-        (distance > end.as_us() / 50 && self.intended_at <= end).then_some(self.intended_at)
-    }
-
     /// Returns the result at `now`. It has no tick if the conditions have prevented the experiment.
     pub fn result(&self, headline: Headline, now: Time) -> Headline {
         let is_prevented = self.derailed_at.is_some_and(|derailed_at| match headline.tone {
