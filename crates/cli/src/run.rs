@@ -249,7 +249,7 @@ impl<'a> VerdictJson<'a> {
 /// Formats each cue on a line with its time, followed by the result and the answer to "Why?".
 fn format_narration(transcript: &Transcript, headline: &Headline) -> String {
     let cues = transcript.narration.iter().map(|cue| format!("{} {}\n", cue.at, cue.text));
-    let result = format!("\nResult: {}. {}\n", headline.title, headline.sentence);
+    let result = format!("\nResult: {}\n", headline.as_text());
     let why = transcript.why.iter().map(|why| format!("Why? {}\n", why.text));
     let notes = transcript.faults.notes.iter().map(|note| format!("{note}\n"));
     let sufficient = transcript.faults.sufficient.iter().map(|it| (&it.text, &it.link));
@@ -263,8 +263,7 @@ fn format_report(figure: &mut Figure, report: &Report) -> String {
     let mut out = format!("{}\n", figure.short_link(false));
     let (hash, events, now) = (figure.hash(), figure.event_count(), figure.now());
     out.push_str(&format!("{events} events in {now} s, hash {hash:016x}\n\n"));
-    let Headline { title, sentence, .. } = &report.headline;
-    out.push_str(&wrapped(&format!("Result: {title}. {sentence}"), 0));
+    out.push_str(&wrapped(&format!("Result: {}", report.headline.as_text()), 0));
     out.push('\n');
     for verdict in &report.verdicts {
         let since = verdict.since.map_or_default(|at| format!(", since {at} s"));

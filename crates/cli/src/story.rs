@@ -169,7 +169,7 @@ fn summary(
     let Report { headline, verdicts, .. } = figure.report();
     // A story shows either the verdicts that it lists, or the diagram's overall result.
     let Some(ids) = story.verdict_ids() else {
-        return format!("{text}     Result: {}. {}\n", headline.title, headline.sentence);
+        return format!("{text}     Result: {}\n", headline.as_text());
     };
     for Verdict { id, label, explanation, .. } in
         verdicts.iter().filter(|verdict| ids.contains(&verdict.id))

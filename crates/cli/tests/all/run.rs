@@ -100,7 +100,10 @@ fn run_prints_the_result() {
     );
     let sentence = result["sentence"].as_str().expect("a sentence");
     let text = bivalent("run cap").out.split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(text.contains(&format!("Result: Not linearizable. {sentence}")), "{text}");
+    assert!(
+        text.contains(&format!("Result: A read was stale (Not linearizable). {sentence}")),
+        "{text}"
+    );
 }
 
 #[test]

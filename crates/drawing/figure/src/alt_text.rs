@@ -29,7 +29,7 @@ pub fn alt_text(figure: &Figure, view: usize, with_result: bool) -> String {
     if !with_result {
         return text;
     }
-    let text = sentences(&text, &tr!("Result: {title}.", title = headline.title));
+    let text = sentences(&text, &tr!("Result: {title}.", title = headline.lines().0));
     // The sentence of a result usually repeats the latest event.
     if event.is_some() { text } else { sentences(&text, &headline.sentence) }
 }

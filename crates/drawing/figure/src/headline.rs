@@ -98,6 +98,16 @@ impl Headline {
         }
     }
 
+    /// Returns both lines and the sentence as the command prints them, such as "A read was stale (Not
+    /// linearizable). Client 2 read 1."
+    #[must_use]
+    pub fn as_text(&self) -> String {
+        match self.lines() {
+            (plain, Some(term)) => format!("{plain} ({term}). {}", self.sentence),
+            (plain, None) => format!("{plain}. {}", self.sentence),
+        }
+    }
+
     /// Refers to the verdict that explains the result in full.
     #[must_use]
     pub fn explained_by(self, verdict: &'static str) -> Self {

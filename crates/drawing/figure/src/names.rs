@@ -185,6 +185,8 @@ impl Names {
     #[must_use]
     pub fn in_report(&self, mut report: Report) -> Report {
         self.apply(&mut report.headline.title);
+        report.headline.plain.iter_mut().for_each(|plain| self.apply(plain));
+        report.headline.term.iter_mut().for_each(|term| self.apply(term));
         self.apply(&mut report.headline.sentence);
         report.caption.iter_mut().for_each(|caption| self.apply(caption));
         report.explanation.iter_mut().for_each(|it| self.apply(&mut it.cause));

@@ -125,12 +125,12 @@ impl Layout {
     /// Returns the texts of the result's row: the result, or the verdicts that replace it.
     fn results(&self, texts: &Texts<'_>) -> Vec<(String, TextStyle)> {
         let style = TextStyle::new((self.band.font_size() - 2.0).max(SMALL_FONT_SIZE)).bold();
-        let toned = |Headline { tone, title, .. }: &Headline| {
-            let mut characters = title.chars();
+        let toned = |headline: &Headline| {
+            let mut characters = headline.lines().0.chars();
             let initial = characters.next().into_iter().flat_map(char::to_uppercase);
             let title: String = initial.chain(characters).collect();
             let marked = |status| format!("{} {title}", crate::glyph(status));
-            match tone {
+            match headline.tone {
                 Tone::Holds => (marked(VerdictStatus::Holds), style.color(Color::Blue)),
                 Tone::Violated => (marked(VerdictStatus::Violated), style.color(Color::Red)),
                 Tone::Waiting => (title, style.muted()),

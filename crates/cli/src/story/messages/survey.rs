@@ -169,6 +169,7 @@ impl Survey<'_> {
             }
         } else {
             self.log.see(visible, [headline.title, headline.sentence]);
+            self.log.see(visible, headline.plain.or(headline.term));
             self.log.see(clicked, figure.reason().map(|reason| reason.text));
         }
         self.log.see_json(Place::Changed.max(floor), &json!((explanation, note)));

@@ -177,12 +177,18 @@ impl Expectations {
                 None => Some(Unmet::from(format!("the run has no metric {id}"))),
             });
         }
-        let result = format!("{}. {}", report.headline.title, report.headline.sentence);
+        let (result, (plain, term)) = (report.headline.as_text(), report.headline.lines());
+        // An author may quote either line together with the start of the sentence.
+        let is_quoted = |text: &str| {
+            let mut lines = [plain].into_iter().chain(term);
+            result.contains(text)
+                || lines.any(|line| format!("{line}. {}", report.headline.sentence).contains(text))
+        };
         if let Some(tone) = self.tone.filter(|tone| *tone != report.headline.tone) {
             let (expected, found) = (tone_name(tone), tone_name(report.headline.tone));
             unmet.push(Unmet::from(format!("tone: expected {expected}, found {found} ({result})")));
         }
-        if let Some(text) = self.result.as_ref().filter(|text| !result.contains(*text)) {
+        if let Some(text) = self.result.as_ref().filter(|text| !is_quoted(text)) {
             let message = format!("result: expected {text:?}, found {result:?}");
             unmet.push(Unmet::wording(&message, "a tone, a verdict or a metric"));
         }
@@ -245,6 +251,21 @@ mod tests {
             "log = 'A crashes'",
         ] {
             assert_eq!(unmet(text), [false; 0], "{text}");
+        }
+    }
+
+    #[test]
+    fn a_result_may_quote_either_line() {
+        let headline = figure::Headline::new(Tone::Violated, "Not linearizable", "B read 1.");
+        let report = Report { headline: headline.plainly("A read was stale"), ..Report::default() };
+        for (text, is_met) in [
+            ("Not linearizable. B read", true),
+            ("A read was stale. B read", true),
+            ("A read was stale (Not linearizable)", true),
+            ("No read was stale", false),
+        ] {
+            let expected: Expectations = toml::from_str(&format!("result = '{text}'")).expect(text);
+            assert_eq!(expected.unmet_except_events(&report, &[], &|_| None).is_empty(), is_met);
         }
     }
 

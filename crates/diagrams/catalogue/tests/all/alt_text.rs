@@ -25,7 +25,7 @@ fn the_texts_name_stale_values_and_the_sides_of_a_partition_while_they_last() {
     let state = "The cluster at 1.42 s. Sides of the partition: A, B, E; C, Oslo. \
                  Stale values at: C, Oslo. ";
     assert!(asking.starts_with(state) && asking.len() > state.len(), "{asking}");
-    assert_eq!(whole, format!("{asking} Result: Not linearizable."));
+    assert_eq!(whole, format!("{asking} Result: A read was stale."));
 
     let (label, whole, _) = texts_at(800);
     for text in [label, whole] {

@@ -84,7 +84,7 @@ fn a_stale_read_returns_a_smaller_number_than_the_write_above_it() {
 #[test]
 fn a_failure_of_steady_traffic_is_drawn_with_its_partition() {
     for link in ["cap?v=1&mode=cp", "quorums?v=1&part=minority"] {
-        assert_shows(link, &["Not available", "partition"]);
+        assert_shows(link, &["A request", "partition"]);
     }
 }
 

@@ -156,7 +156,7 @@ pub fn print_scene(figure: &mut Figure, options: &PrintOptions) -> Scene {
     let play = Playback { is_playing: options.is_playing, ..Playback::PAUSED };
     figure.export_with(frame, play, &mut scene);
     if has_title {
-        scene = titled(scene, &figure.report().headline.title);
+        scene = titled(scene, figure.report().headline.lines().0);
     }
     let legend = if options.legend { figure.entry().legend_of(options.view) } else { &[] };
     footer::append_footers(std::slice::from_mut(&mut scene), legend, link.as_ref());

@@ -155,7 +155,7 @@ impl Figure {
         // Under steady traffic, the numbers in the result's sentence are the episode.
         let has_same_result = own.kind() == other.kind()
             && headline.tone != Tone::Waiting
-            && headline.title == other_headline.title
+            && headline.lines() == other_headline.lines()
             && (self.params.is_scripted() || headline == other_headline);
         let magnitudes = own.magnitude().zip(other.magnitude());
         let is_same = |(a, b): (&Cue, &Cue)| {

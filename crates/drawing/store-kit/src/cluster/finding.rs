@@ -100,16 +100,22 @@ impl StoreFinding {
     pub fn headline(self, report: &ClusterReport<'_>) -> Headline {
         let (linearizable, total) = (report.linearizability(), report.shown_total());
         let answered = total.answered;
-        let (tone, title, sentence) = match self {
+        let untested = |tone, title: &str| Headline::new(tone, title, &linearizable.explanation);
+        let headline = match self {
             Self::NotLinearizable { at, read, earlier } => {
                 let stale = earlier.zip(read).and_then(|pair| describe_stale_read(report, pair));
+                let plain = match (&stale, earlier, read) {
+                    (Some(_), ..) => tr!("A read was stale"),
+                    (None, None, Some(_)) => tr!("A read got a forged value"),
+                    _ => tr!("No order fits the reads"),
+                };
                 let sentence = stale.unwrap_or_else(|| {
                     let at = number::seconds(at.as_us(), 2);
                     tr!(
                         "From {at} s on, no order of the operations explains what the clients read."
                     )
                 });
-                (Tone::Violated, tr!("Not linearizable"), sentence)
+                Headline::new(Tone::Violated, tr!("Not linearizable"), sentence).plainly(plain)
             }
             Self::NotAvailable(last) => {
                 // A history without an answer is linearizable, but says nothing about the store.
@@ -125,22 +131,27 @@ impl StoreFinding {
                 } else {
                     tr!("Not available")
                 };
-                return Headline::new(Tone::Violated, title, sentence).explained_by("available");
+                let plain = match request.outcome {
+                    Some(Outcome::Refused) => tr!("A request was refused"),
+                    _ => tr!("A request timed out"),
+                };
+                let headline = Headline::new(Tone::Violated, title, sentence);
+                return headline.plainly(plain).explained_by("available");
             }
             Self::Linearizable(_) => {
                 let sentence =
                     tr!("The store answered {answered} of {count} request, with no stale read."
                         | "The store answered {answered} of {count} requests, with no stale read."
                             % total.begun());
-                (Tone::Holds, tr!("Linearizable so far"), report.noting_open_requests(sentence))
+                let sentence = report.noting_open_requests(sentence);
+                Headline::new(Tone::Holds, tr!("Linearizable so far"), sentence)
+                    .plainly(tr!("No read was stale"))
             }
-            Self::ReadLost(_) => {
-                (Tone::Measured, tr!("The read got no answer"), linearizable.explanation)
-            }
-            Self::NoRead => (Tone::Waiting, tr!("Waiting for a read"), linearizable.explanation),
-            Self::Unchecked => (Tone::Waiting, tr!("No result yet"), linearizable.explanation),
+            Self::ReadLost(_) => untested(Tone::Measured, tr!("The read got no answer")),
+            Self::NoRead => untested(Tone::Waiting, tr!("Waiting for a read")),
+            Self::Unchecked => untested(Tone::Waiting, tr!("No result yet")),
         };
-        Headline::new(tone, title, sentence).explained_by(linearizable.id)
+        headline.explained_by(linearizable.id)
     }
 
     /// Returns the answer to "Why?".

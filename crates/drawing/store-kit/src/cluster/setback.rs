@@ -224,11 +224,13 @@ impl<C: ClusterDiagram> Outcome for SetbackOutcome<'_, C> {
             Setback::LostWrite(verdict) => {
                 let sentence = tr!("The store has lost data: {loss}.", loss = verdict.label);
                 Headline::of(verdict, tr!("Acknowledged writes lost"), sentence)
+                    .plainly(tr!("A confirmed write was lost"))
             }
             Setback::BrokenPromise(verdict) => {
                 let sentence =
                     tr!("A check of this run has failed ({verdict}).", verdict = verdict.label);
                 Headline::of(verdict, tr!("Invariant violated"), sentence)
+                    .plainly(tr!("A promise was broken"))
             }
             Setback::Unanswered(index) => {
                 let sentence = report.describe_wait(&report.operations()[*index]);

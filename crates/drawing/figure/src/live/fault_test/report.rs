@@ -128,8 +128,8 @@ impl FaultTest {
 
     fn removal(&self, variant: &Variant) -> Option<Removal> {
         let run = variant.result.as_ref().filter(|_| !matches!(variant.role, Role::Only(_)))?;
-        let Headline { tone, title, sentence, .. } = &run.headline;
-        let title = tr!("result as a sentence" => "{title}.");
+        let Headline { tone, sentence, .. } = &run.headline;
+        let title = tr!("result as a sentence" => "{title}.", title = run.headline.lines().0);
         let result = match tone {
             // Findings of one kind may share their title, so only the sentence shows the difference.
             _ if run.kind.finding == self.kind.finding => sentence.clone(),
