@@ -11,8 +11,11 @@ use crate::curves::{
 };
 use crate::{Action, Entry, Figure, MenuItem};
 use i18n::tr;
-use params::{Link, Spec};
+use params::{Kind, Link, Spec};
 use scene::Target;
+
+/// The largest count whose slider ends at the last value that the other settings allow.
+const BOUNDED_COUNT_MAX: u64 = 16;
 
 /// The state of a figure's curves.
 #[derive(Default)]
@@ -60,6 +63,15 @@ fn sample_link(entry: &Entry, params: &Params, ev: &str, faults: &mut HiddenFaul
     Link { diagram: entry.id.to_owned(), pairs, ev, ..Link::default() }.to_string()
 }
 
+/// Returns the settings in which the parameter at `index` has a value, unless the others rule it out.
+fn with_value(params: &Params, index: usize, value: u64) -> Option<Params> {
+    let mut changed = params.clone();
+    changed.set(index, value);
+    changed.propagate_change(&**params);
+    changed.normalize();
+    (changed.get(index) == value).then_some(changed)
+}
+
 /// Plans the curve of the parameter at `index`. The curve leaves out the values that the other
 /// settings rule out, such as a quorum that is larger than the cluster.
 fn plan_curve(
@@ -78,12 +90,8 @@ fn plan_curve(
         values.insert(position, present);
     }
     let point = |value| {
-        let mut changed = params.clone();
-        changed.set(index, value);
-        changed.propagate_change(&**params);
-        changed.normalize();
-        let is_possible = changed.get(index) == value;
-        is_possible.then(|| CurvePoint { value, link: sample_link(entry, &changed, ev, faults) })
+        let changed = with_value(params, index, value)?;
+        Some(CurvePoint { value, link: sample_link(entry, &changed, ev, faults) })
     };
     SliderCurve { spec, present, points: values.into_iter().filter_map(point).collect() }
 }
@@ -96,6 +104,18 @@ impl Figure {
             Some((script, _)) => (&script.params, script.ev.clone()),
             None => (&self.params, self.instance.ev()),
         }
+    }
+
+    /// Returns the end of the slider of the parameter at `index`. For a small count, it is the largest
+    /// value that the other settings allow, so that a quorum ends at the number of replicas.
+    pub fn slider_end(&self, index: usize) -> u64 {
+        let (spec, present) = (&self.entry.specs[index], self.params.get(index));
+        let is_small = matches!(spec.kind, Kind::Count { .. }) && spec.max <= BOUNDED_COUNT_MAX;
+        if !is_small || present >= spec.max || !spec.applies(|id| self.params.text(id)) {
+            return spec.max;
+        }
+        let is_possible = |value: &u64| with_value(&self.params, index, *value).is_some();
+        (present + 1..=spec.max).rfind(is_possible).unwrap_or(present).max(spec.min)
     }
 
     fn plan_curves(&self) -> Option<CurvePlan> {
