@@ -18,6 +18,7 @@ mod harmless_faults;
 mod incomplete;
 mod instance;
 mod migration;
+mod network_effect;
 mod notes;
 mod pair;
 mod pane_choice;

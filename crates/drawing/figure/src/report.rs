@@ -124,6 +124,10 @@ pub struct Report {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub unchanged: Option<&'static str>,
+    /// Two sentences on what the reader's last move of latency, message loss or crashes has done.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub network_effect: Option<String>,
     /// A sentence about the random faults before the finding, if none of them touched the episode.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]

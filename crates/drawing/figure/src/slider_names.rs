@@ -16,6 +16,26 @@ const NAMES: [(&str, &str); 4] = [
     ("link-loss", "loss on faulty links"),
 ];
 
+/// A condition of the network that a named slider sets.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Condition {
+    Latency,
+    Loss,
+    Crashes,
+}
+
+impl Condition {
+    /// Returns the condition that a parameter sets, if it has a slider name.
+    pub(crate) fn of(spec: &Spec) -> Option<Self> {
+        let (name, _) = NAMES.iter().find(|(_, label)| *label == spec.label)?;
+        Some(match *name {
+            "latency" => Self::Latency,
+            "crashes" => Self::Crashes,
+            _ => Self::Loss,
+        })
+    }
+}
+
 impl Entry {
     /// Returns the slider names of this diagram, each with the keys that it stands for. A name has
     /// several keys if the slider's key depends on another setting.

@@ -70,7 +70,7 @@ fn each_choice_names_the_result_that_it_replaced() {
     let mut figure = opening("cap");
     assert_eq!(figure.report().earlier_result, None);
     for mode in ["cp", "ap"] {
-        let expected = format!("Before your change: {}", figure.report().headline.title);
+        let expected = format!("Before your change: {}", figure.report().headline.lines().0);
         ghosts_after(&mut figure, "mode", mode);
         assert_eq!(figure.report().earlier_result, Some(expected));
     }

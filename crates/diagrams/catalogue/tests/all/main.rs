@@ -102,6 +102,7 @@ mod modes_picture;
 mod modes_recovery;
 mod modes_sketch;
 mod modes_transfer;
+mod network_sliders;
 mod offered_views;
 mod one_event;
 mod pacelc;

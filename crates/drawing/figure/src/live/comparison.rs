@@ -5,8 +5,10 @@
 
 use super::Figure;
 use super::experiment::resting_time;
+use super::network_effect::{self, NetworkRun};
 use super::unchanged::{Baseline, Unchanged};
 use crate::curves::grid;
+use crate::slider_names::Condition;
 use crate::{Frame, Headline, OutcomeKind, Tone};
 use i18n::tr;
 use machine::Time;
@@ -18,12 +20,16 @@ use std::cell::{OnceCell, RefCell};
 pub struct Comparison {
     /// The id of the slider that made the change, if a slider did.
     slider: Option<&'static str>,
-    /// The title of the earlier result.
+    /// The plain title of the earlier result.
     title: Option<String>,
     /// The earlier run, if it was completely computed.
     baseline: Option<Baseline>,
     /// The part of that run that has stayed as it was, from the first report about the new run.
     unchanged: OnceCell<Option<Unchanged>>,
+    /// The earlier run, if that slider sets a condition of the network.
+    network: Option<NetworkRun>,
+    /// The sentences about the move of that slider, once the new run is checked.
+    network_effect: OnceCell<Option<String>>,
     /// The time of the new result.
     result_at: Time,
     /// The earlier values and scales of the picture.
@@ -40,11 +46,17 @@ impl Figure {
             // A replay of the last change may not have reached its result yet.
             let at = self.now().max(comparison.result_at);
             let result = self.status.is_judged.then(|| self.result_from(at)).flatten();
-            comparison.title = result.map(|(_, headline)| headline.title);
+            comparison.title = result.map(|(_, headline)| headline.lines().0.to_owned());
+            comparison.network = slider.and_then(|id| self.network_run(id, at));
             comparison.baseline = self.baseline(at);
             comparison.ghosts.get_mut().start_comparison();
         }
-        Comparison { slider, unchanged: OnceCell::new(), ..comparison }
+        Comparison {
+            slider,
+            unchanged: OnceCell::new(),
+            network_effect: OnceCell::new(),
+            ..comparison
+        }
     }
 
     /// Shows a comparison, after its change has moved the playhead to the new result.
@@ -76,9 +88,23 @@ impl Figure {
         }
     }
 
+    /// Returns the sentences about the move of a network slider, once the playhead has reached the
+    /// result. `are_faults_explained` is true if the report has another sentence about random faults.
+    pub(super) fn network_effect(&self, are_faults_explained: bool) -> Option<String> {
+        let Comparison { slider, network, network_effect: cache, result_at, .. } = &self.comparison;
+        let before = network.as_ref().filter(|_| self.now() >= *result_at)?;
+        let spec = self.entry.specs.iter().find(|spec| Some(spec.id) == *slider)?;
+        if are_faults_explained && Condition::of(spec) != Some(Condition::Latency) {
+            return None;
+        }
+        let describe =
+            || network_effect::describe(spec, before, &self.network_run(spec.id, *result_at)?);
+        if self.status.is_checked { cache.get_or_init(describe).clone() } else { describe() }
+    }
+
     /// Returns the label of the earlier result, once the playhead has reached a different one.
     pub(super) fn earlier_result(&self, present: &Headline) -> Option<String> {
-        let result = self.comparison.title.as_ref().filter(|title| **title != present.title)?;
+        let result = self.comparison.title.as_ref().filter(|title| *title != present.lines().0)?;
         let is_reached = present.tone != Tone::Waiting && self.now() >= self.comparison.result_at;
         is_reached.then(|| self.names.applied(tr!("Before your change: {result}")))
     }

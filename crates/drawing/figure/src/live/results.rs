@@ -75,7 +75,9 @@ impl Figure {
             .is_sampled
             .then_some(tr!("This is one of the runs that were sampled for the chart."));
         let mut harmless_faults = None;
-        match caption.as_ref().and_then(|_| self.fault_effect()) {
+        let fault_effect = caption.as_ref().and_then(|_| self.fault_effect());
+        let network_effect = self.network_effect(fault_effect.is_some());
+        match fault_effect {
             Some(FaultEffect::Harmless(sentence)) => harmless_faults = Some(sentence),
             Some(FaultEffect::Decisive(sentence, cure)) => {
                 explanation.get_or_insert(Explanation { cause: sentence.into(), cure: Some(cure) });
@@ -92,7 +94,8 @@ impl Figure {
             self.supported_result(self.with_chosen_metric(headline, &metrics), &verdicts);
         self.names.in_report(Report {
             earlier_result: self.earlier_result(&headline),
-            unchanged: self.unchanged_remark(),
+            unchanged: network_effect.is_none().then(|| self.unchanged_remark()).flatten(),
+            network_effect,
             harmless_faults,
             headline: if is_over { headline.at_end() } else { headline },
             caption,
