@@ -58,6 +58,7 @@ pub static ENTRY: Entry = Entry {
     hint: tr!(const "Click a packet to drop it from both connections."),
     touch_hint: Some(tr!(const "Tap a packet to drop it from both connections.")),
     charted: Some("k"),
+    page_has_chart: true,
     examples: include!("examples.in"),
     controls: &["k", "mode", "d", "rtt", "loss"],
     legend: legend::LEGEND,

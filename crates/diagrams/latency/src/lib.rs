@@ -69,7 +69,6 @@ pub static ENTRY: Entry = Entry {
                tap a region."
     )),
     charted: Some("scale"),
-    page_has_chart: false,
     pictured: &["level"],
     examples: include!("examples.in"),
     controls: &["level", "sla", "net", "scale", "loss", "crash"],

@@ -63,7 +63,6 @@ pub static ENTRY: Entry = Entry {
                to react."
     )),
     charted: Some("wait"),
-    page_has_chart: false,
     examples: include!("examples.in"),
     subjects: &["system"],
     controls: &[

@@ -77,7 +77,6 @@ pub static ENTRY: Entry = Entry {
         tr!(const "Tap a leaf to make that choice, or a product name to run its model."),
     ),
     charted: Some("scale"),
-    page_has_chart: false,
     examples: include!("examples.in"),
     subjects: &["db"],
     controls: &[

@@ -69,7 +69,6 @@ pub static ENTRY: Entry = Entry {
     hint: tr!(const "Choose a kind of fault, or click a link or a node to make it fail."),
     touch_hint: Some(tr!(const "Choose a kind of fault, or tap a link or a node to make it fail.")),
     charted: Some("to"),
-    page_has_chart: false,
     pictured: &["kind"],
     examples: include!("examples.in"),
     subjects: &["topic"],

@@ -51,7 +51,7 @@ pub struct Entry {
     /// The id of the slider that the chart below the controls shows at first. A diagram without one
     /// has no such chart, but it may still have the view "Many runs".
     pub charted: Option<&'static str>,
-    /// False if only an embedded figure has that chart.
+    /// True if the diagram's page shows that chart unasked, as an embedded figure does.
     pub page_has_chart: bool,
     /// The ids of the `controls` that the main picture draws too. Beside that picture, the
     /// diagram's page has their copies under "More settings".
@@ -136,7 +136,7 @@ impl Entry {
             controls: &[],
             choices: 1,
             charted: None,
-            page_has_chart: true,
+            page_has_chart: false,
             pictured: &[],
             examples: &[],
             subjects: &[],
