@@ -475,16 +475,6 @@ impl Player {
         figure::guidance::completion(&mut self.figure, task).map(to_micros)
     }
 
-    /// Places a note next to a target of the last drawn picture. Returns the note's x, y and width,
-    /// and both ends of its pointer, or nothing if the picture has no such target or no room.
-    #[must_use]
-    pub fn invitation(&self, target: &str, text: &str) -> Vec<f32> {
-        let placed = figure::guidance::invitation(&self.figure, &self.scene, target, text);
-        placed.map_or_else(Vec::new, |(_, scene::Callout { rect, pointer: [start, tip] })| {
-            vec![rect.x, rect.y, rect.w, start.x, start.y, tip.x, tip.y]
-        })
-    }
-
     /// Returns the plain answer to "Why?" about the result at the playhead, if there is one.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Reason | undefined")]

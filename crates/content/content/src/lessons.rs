@@ -51,7 +51,7 @@ pub struct Lesson {
     pub question: String,
     /// An open question that connects the diagram with the reader's own system.
     pub prompt: String,
-    /// The note in the picture that invites the reader's first click.
+    /// The first change that the line "Try" offers.
     pub invitation: Option<Invitation>,
     /// The examples. The first is the diagram's start.
     pub examples: Vec<Example>,
@@ -76,18 +76,19 @@ pub struct Lesson {
     uses_store_definitions: bool,
 }
 
-/// A button that points at one object of a diagram's picture.
+/// A change that the line "Try" offers, with the object of the picture that gets a ring.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Invitation {
     /// The object's target, or its first fields to accept any object of that kind.
     pub target: String,
-    /// The note, such as "Click to read".
+    /// A verb and its object, such as "Heal the partition".
     pub text: String,
-    /// The note on a touch screen, such as "Tap to read". The files of earlier releases lack it.
-    #[serde(default)]
-    pub touch: String,
+    /// The files of earlier releases have a second wording for touch screens.
+    #[serde(default, rename = "touch", skip_serializing)]
+    #[cfg_attr(feature = "types", ts(skip))]
+    _touch: serde::de::IgnoredAny,
     /// The change that the button makes: an intervention with its time, such as `xA@0.9`, or settings,
     /// such as `mode=cp`. Without one, the button does what a click on its object does.
     #[serde(default)]

@@ -1,8 +1,7 @@
 //! The questions that a page asks of a figure in order to guide its reader.
 
-use crate::{Action, Figure, MenuItem};
+use crate::Figure;
 use machine::Time;
-use scene::{Callout, Hit, Scene};
 
 /// The number of evenly spaced moments at which the rest of a run is checked for a completed task.
 const PROBES: u64 = 12;
@@ -10,30 +9,6 @@ const PROBES: u64 = 12;
 const BISECTIONS: usize = 6;
 /// An effect that has only just begun is hard to see, so this fraction of the run is added.
 const AFTERMATH_DIVISOR: u64 = 20;
-
-/// Places the note that invites the reader's first click. Returns its object and its place.
-///
-/// `target` is a target, or the first fields of one. The note points at the first such object that
-/// can change the run and has room for the note.
-#[must_use]
-pub fn invitation<'a>(
-    figure: &Figure,
-    scene: &'a Scene,
-    target: &str,
-    text: &str,
-) -> Option<(&'a Hit, Callout)> {
-    let changes_run =
-        |item: &MenuItem| matches!(item.action, Action::Intervene(_) | Action::Set(_));
-    scene.hits.iter().find_map(|hit| {
-        let rest = hit.target.as_str().strip_prefix(target)?;
-        if !(rest.is_empty() || rest.starts_with(':'))
-            || !figure.menu(&hit.target).iter().any(changes_run)
-        {
-            return None;
-        }
-        Some((hit, scene.place_callout(hit.rect, text)?))
-    })
-}
 
 /// Returns an early moment, from the playhead on, at which the computed run has completed a task.
 /// The playhead stays where it is.

@@ -6,7 +6,6 @@
 mod batches;
 mod beat;
 mod builder;
-mod callout;
 pub mod chart;
 mod compose;
 mod damage;
@@ -34,7 +33,6 @@ mod typography;
 
 pub use beat::Beat;
 pub use builder::{HAIRLINE, PathBuilder, TEXT, TextStyle};
-pub use callout::Callout;
 pub use compose::{append_scene, scale_scene};
 pub use drawn_network::{DrawnNetwork, DrawnNode};
 pub use fitting::Unfitted;

@@ -151,7 +151,7 @@ pub struct Step {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub control: Option<String>,
-    /// A button that a guide shows in the picture once the step has played.
+    /// A change that a guide offers below the caption once the step has played.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub invitation: Option<Invitation>,

@@ -19,7 +19,7 @@ pub struct Texts {
     causal: &'static [&'static str],
     /// An open question for the reader.
     prompt: &'static str,
-    /// The note that invites the reader's first click.
+    /// The first change that the line "Try" offers.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     invitation: Option<&'static Invitation>,

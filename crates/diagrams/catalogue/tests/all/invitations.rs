@@ -1,35 +1,16 @@
-//! Every diagram's opening picture invites a first click, and every invitation does what it says.
+//! Every diagram's page invites a first change, and every invitation does what it says.
 
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{assert_none, finish, open, selected};
 use crate::lessons::{self, Invitation, Step};
 use figure::{Action, Figure};
-use scene::{Item, Rect, Scene, Segment};
+use scene::{Hit, Scene};
 
-/// Returns an item that `rect` covers. The test's geometry is coarser than the placement's, and
-/// independent of it.
-fn covered(scene: &Scene, rect: Rect) -> Option<&Item> {
-    scene.items.iter().find(|item| match **item {
-        Item::Text { font, .. } => {
-            let area = scene.area_of(std::slice::from_ref(item)).expect("a text's area");
-            area.inset(font.size / 2.0 + 2.0, font.size / 2.0 + 2.0).overlaps(rect)
-        }
-        Item::Mark { at, size, .. } => rect.distance(at) < size,
-        Item::Circle { center, radius, style } => {
-            style.fill.is_some() && rect.distance(center) < radius
-        }
-        Item::Line { from, to, .. } => {
-            (0..=200_u8).any(|step| rect.contains(from.lerp(to, f32::from(step) / 200.0)))
-        }
-        Item::Rect { rect: other, style, .. } => {
-            style.stroke.is_some() && other.overlaps(rect) && !other.covers(rect)
-        }
-        Item::Path { path, style } if style.stroke.is_some() => {
-            scene.segments[path.start as usize..path.end as usize].iter().any(
-                |it| matches!(*it, Segment::Line(to) | Segment::Cubic(.., to) if rect.contains(to)),
-            )
-        }
-        _ => false,
+/// Returns the object that gets the ring, as web/js/figure/invitation.js finds it.
+fn object<'a>(scene: &'a Scene, target: &str) -> Option<&'a Hit> {
+    scene.hits.iter().find(|hit| {
+        let rest = hit.target.as_str().strip_prefix(target);
+        rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(':'))
     })
 }
 
@@ -42,8 +23,11 @@ fn no_hint_asks_for_a_click_on_a_touch_screen() {
         i18n::set_touch(true);
         assert_eq!(says(entry.shown_hint(), "tap"), says(entry.hint, "click"), "{}", entry.id);
         let lesson = lessons::of(entry.id);
-        let note = &lesson.invitation.as_ref().expect(entry.id).touch;
-        assert!(says(note, "tap"), "{note}");
+        let steps: Vec<_> = lesson.examples.iter().flat_map(lessons::Example::steps).collect();
+        let invitations = steps.iter().flat_map(|step| &step.invitation);
+        for Invitation { text, .. } in invitations.chain(&lesson.invitation) {
+            assert!(!says(text, "click") && !says(text, "tap"), "{text}");
+        }
         let tasks = lesson.tasks.iter().flat_map(|task| &task.hints).map(String::as_str);
         let views = entry.tabs().map(|view| view.about);
         let helps = entry.specs.iter().map(|spec| spec.help);
@@ -55,36 +39,18 @@ fn no_hint_asks_for_a_click_on_a_touch_screen() {
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn the_invitation_covers_nothing_and_its_object_offers_the_action_at_every_width() {
+fn the_opening_picture_has_the_object_of_the_invitation_at_every_width() {
     let mut problems = Vec::new();
     for entry in selected() {
         let lesson = lessons::of(entry.id);
-        let Invitation { target, text, touch, .. } = lesson.invitation.as_ref().expect(entry.id);
-        // These actions depend on the object's state.
-        let verb =
-            ["crash", "read", "cut", "drop", "deliver"].into_iter().find(|it| text.ends_with(it));
+        let Invitation { target, .. } = lesson.invitation.as_ref().expect(entry.id);
         let opening = lesson.first_example().opening();
         let mut figure = open(&opening.link);
         finish(&mut figure);
         figure.seek(opening.at);
-        for (size, text) in SIZES.into_iter().flat_map(|size| [(size, text), (size, touch)]) {
-            let scene = draw(&mut figure, 0, size);
-            let mut report =
-                |problem| problems.push(format!("{} at {size:?}: {problem}", entry.id));
-            let place = |target| figure::guidance::invitation(&figure, &scene, target, text);
-            let Some((hit, callout)) = place(target) else {
-                let targets = scene.hits.iter().map(|hit| hit.target.as_str());
-                let usable: Vec<_> = targets.filter(|other| place(other).is_some()).collect();
-                report(format!("not {target}, but {usable:?}"));
-                continue;
-            };
-            if let Some(item) = covered(&scene, callout.rect) {
-                report(format!("it covers {item:?}"));
-            }
-            let menu: Vec<_> =
-                figure.menu(&hit.target).iter().map(|it| it.label.to_lowercase()).collect();
-            if verb.is_some_and(|verb| menu.iter().all(|label| !label.contains(verb))) {
-                report(format!("{text:?} points at {}, which offers {menu:?}", hit.label));
+        for size in SIZES {
+            if object(&draw(&mut figure, 0, size), target).is_none() {
+                problems.push(format!("{} at {size:?} has no {target}", entry.id));
             }
         }
     }
@@ -93,15 +59,14 @@ fn the_invitation_covers_nothing_and_its_object_offers_the_action_at_every_width
 
 /// Returns the action of an invitation's button, as web/js/figure/invitation.js derives it.
 fn action_of(figure: &Figure, scene: &Scene, invitation: &Invitation) -> Result<Action, String> {
-    let Invitation { target, text, does, .. } = invitation;
+    let Invitation { target, does, .. } = invitation;
     if does.contains('=') {
         return Ok(Action::Set(does.clone()));
     } else if !does.is_empty() {
         let ev = figure.link(false).ev;
         return Ok(Action::Set(format!("ev={ev}{}{does}", if ev.is_empty() { "" } else { "," })));
     }
-    let placed = figure::guidance::invitation(figure, scene, target, text);
-    let menu = figure.menu(&placed.ok_or("its object is missing")?.0.target);
+    let menu = figure.menu(&object(scene, target).ok_or("its object is missing")?.target);
     let direct = menu.into_iter().find(|item| item.direct);
     direct.map(|item| item.action).ok_or_else(|| "it would only open a menu".to_owned())
 }
