@@ -93,7 +93,7 @@ pub struct Schema {
     curves: bool,
     /// The id of the slider that the chart below the controls shows at first, if there is a chart.
     charted: Option<&'static str>,
-    /// False if only an embedded figure has that chart.
+    /// True if the diagram's page shows that chart unasked, as an embedded figure does.
     page_has_chart: bool,
     /// The ids of the controls that the main picture draws too.
     pictured: &'static [&'static str],
@@ -265,6 +265,8 @@ pub struct Value {
     display: String,
     /// The default in link syntax, which can depend on other parameters.
     default: String,
+    /// The raw value at which the slider ends under the other settings.
+    max: u64,
     /// True if the other settings leave this one without an effect on the run, or if it is unlisted.
     idle: bool,
     /// A remark on the setting's part in this run, or an empty string.
@@ -274,14 +276,15 @@ pub struct Value {
 /// Returns the values of all parameters, in the schema's order.
 #[must_use]
 pub fn values(figure: &Figure) -> Vec<Value> {
-    let value = |spec: &Spec| {
+    let value = |(index, spec): (usize, &Spec)| {
         let text = figure.param_value(spec.id).unwrap_or_else(|| spec.text(spec.default));
         let (raw, _) = spec.parse(&text, spec.default);
         let (display, default) = (spec.display(raw), spec.text(spec.default));
         let idle = spec.unlisted || spec.is_idle(|id| figure.param_value(id));
-        Value { raw, text, display, default, idle, note: figure.setting_note(spec).unwrap_or("") }
+        let (max, note) = (figure.slider_end(index), figure.setting_note(spec).unwrap_or(""));
+        Value { raw, text, display, default, max, idle, note }
     };
-    figure.current_specs().iter().map(value).collect()
+    figure.current_specs().iter().enumerate().map(value).collect()
 }
 
 /// The plain answer to "Why?" about a figure's result.
