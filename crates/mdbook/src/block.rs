@@ -34,7 +34,7 @@ pub struct Block {
     /// The JSON of the author's translations, if the list of steps has them.
     pub translation: Option<String>,
     /// The figure's number, if the book numbers its figures.
-    pub number: Option<usize>,
+    pub number: Option<String>,
     /// The likely mistakes in the statements and in the values of the options.
     pub warnings: Vec<BlockError>,
 }

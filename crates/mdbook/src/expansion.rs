@@ -10,7 +10,7 @@ use crate::output::OutputTarget;
 use crate::pictures::Pictures;
 use crate::reference::ReferenceWriter;
 use crate::words::Words;
-use crate::{language, links, markup, statements, story};
+use crate::{language, links, markup, numbering, statements, story};
 use content::story::Story;
 use content::story::locale::{Locale, localized};
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
@@ -49,6 +49,7 @@ pub fn expand_in(
         words,
         labels: BTreeSet::new(),
         figures: Vec::new(),
+        is_folded: false,
     };
     // Only a PO file can be invalid.
     let locale = language.and_then(|tag| Locale::new(Some(tag), None).ok());
@@ -75,6 +76,8 @@ struct Writer<'a> {
     labels: BTreeSet<String>,
     /// The chapter's figures so far, to which its words may refer.
     figures: Vec<Block>,
+    /// True while the block that is being expanded is inside a fold.
+    is_folded: bool,
 }
 
 impl Writer<'_> {
@@ -135,8 +138,7 @@ impl Writer<'_> {
         let translation = locale.and_then(|locale| locale.own.as_ref());
         let pictures = Pictures::of(block, story, self.book)?;
         if let Some(count) = self.book.figure_count.filter(|_| block.has_caption()) {
-            count.update(|count| count + 1);
-            block.number = Some(count.get());
+            block.number = Some(count.next(self.is_folded));
         }
         if !self.book.html {
             let base = self.book.pages_url();
@@ -160,7 +162,10 @@ impl Writer<'_> {
 /// Returns the replacement of each block.
 fn expand_blocks(chapter: &str, writer: &mut Writer<'_>) -> Result<Vec<Edit>, Vec<BlockError>> {
     let (mut edits, mut errors) = (Vec::new(), Vec::new());
-    for (range, body) in blocks(markdown::parser(chapter, writer.book.definition_lists)) {
+    let parser = || markdown::parser(chapter, writer.book.definition_lists);
+    let (folds, is_inside_fold) = (numbering::folds(parser()), writer.is_folded);
+    for (range, body) in blocks(parser()) {
+        writer.is_folded = is_inside_fold || folds.iter().any(|fold| fold.contains(&range.start));
         let Spacing { before, between, after } = Spacing::around(chapter, &range);
         let end = if chapter[range.clone()].ends_with('\n') { "\n" } else { "" };
         match writer.expand_block(&body, markdown::line_at(chapter, range.start) + 1) {

@@ -29,6 +29,7 @@ mod links;
 mod markdown;
 mod markup;
 mod mistakes;
+mod numbering;
 mod output;
 mod pictures;
 #[cfg(feature = "command")]
@@ -48,6 +49,7 @@ mod words;
 pub use block::{BOOK_SWITCHES, KEEP_TIMES};
 pub use error::BlockError;
 pub use expansion::{expand, expand_in};
+pub use numbering::FigureCount;
 pub use output::{HostPage, OutputTarget, Site};
 pub use source_map::SourceMap;
 pub use steps::{BlockStep, parse as parse_steps};

@@ -120,7 +120,7 @@ pub fn print(
 ) -> String {
     let caption = &(legend(block) + outcome(block, pictures));
     let anchor = block.value("label").map(|label| format!("<span id=\"{label}\"></span>"));
-    let figure_prefix = block.number.map_or_default(|it| markdown::figure_label(it) + " ");
+    let figure_prefix = block.number.as_ref().map_or_default(|it| markdown::figure_label(it) + " ");
     // A picture's parsed link has lost `zoom`, the span of the time axis, so copy the author's.
     let zoom = block.link.split(['?', '&']).find(|pair| pair.starts_with("zoom="));
     let zoom = zoom.map_or_default(|pair| format!("&{pair}"));
@@ -146,7 +146,8 @@ pub fn print(
             parts.push(captioned(picture, &alt, if block.has_caption() { &caption } else { "" }));
         }
     } else {
-        let label = block.number.map(|it| markdown::label_text(&markdown::figure_label(it)) + " ");
+        let label =
+            block.number.as_ref().map(|it| markdown::label_text(&markdown::figure_label(it)) + " ");
         parts.push(format!("**{}{}**", label.unwrap_or_default(), literal(caption.trim())));
         parts.extend(block.value("alt").map(literal));
     }
@@ -183,7 +184,7 @@ fn captioned_image(url: &str, alt: &str, caption: &str, address: Option<String>)
 
 /// Returns the caption. Its outcome is marked if a number or a legend must outlast a reader's change.
 fn caption_html(block: &Block, pictures: &Pictures) -> String {
-    let label = block.number.map(markdown::figure_label);
+    let label = block.number.as_ref().map(markdown::figure_label);
     let number = label.map_or_default(|label| format!("<b>{}</b> ", escaped(&label)));
     let lasting = number + &escaped(&legend(block));
     let outcome = escaped(outcome(block, pictures));

@@ -1,8 +1,9 @@
 //! The kind of book that is being written, and the site that its figures refer to.
 
 use crate::error::BlockError;
+use crate::numbering::FigureCount;
 use content::story::locale::is_translating;
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::path::Path;
 
 /// The output target of a book: its format, and the site that its figures refer to.
@@ -26,7 +27,7 @@ pub struct OutputTarget<'a> {
     /// The list may also have [`KEEP_TIMES`](crate::KEEP_TIMES).
     pub switches: &'a [&'static str],
     /// The number of figures in the book so far, or `None` if figures are not numbered.
-    pub figure_count: Option<&'a Cell<usize>>,
+    pub figure_count: Option<&'a FigureCount>,
     /// The page that receives the HTML. Without one, the HTML brings its own script and images.
     pub page: Option<&'a dyn HostPage>,
     /// Collects the outdated wordings and likely mistakes that still allow a figure. They fail a strict

@@ -3,13 +3,15 @@
 //! This module reads and writes the book. The rest of the library expands its chapters.
 
 use crate::site_copy::{Demand, SiteCopy};
-use crate::{BOOK_SWITCHES, BlockError, KEEP_TIMES, OutputTarget, Site, SourceMap, expand_in};
+use crate::{
+    BOOK_SWITCHES, BlockError, FigureCount, KEEP_TIMES, OutputTarget, Site, SourceMap, expand_in,
+};
 use anyhow::{Context, Result, anyhow, bail};
 use clap::Subcommand;
 use content::languages;
 use mdbook_preprocessor::book::Book;
 use mdbook_preprocessor::{PreprocessorContext, parse_input};
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::io::{self, Write};
 use std::path::{Component, Path};
 
@@ -170,7 +172,7 @@ fn expand_chapters(
     }
     let source_dir = context.root.join(&context.config.book.src);
     // `expand` updates these cells. Figure numbers continue from one chapter to the next.
-    let figure_count = Cell::new(0);
+    let figure_count = FigureCount::default();
     let (mistakes, warnings) = (RefCell::new(Vec::new()), RefCell::new(Vec::new()));
     let (mut failures, mut chapter_number, mut has_mistakes) = (Vec::new(), 0, false);
     book.for_each_chapter_mut(|chapter| {

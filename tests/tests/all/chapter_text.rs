@@ -2,6 +2,7 @@
 //!
 //! The *main path* is everything outside the folds, with the titles of the folds.
 
+use mdbook_bivalent::FigureCount;
 use std::collections::BTreeSet;
 use std::fs;
 use suite::book::{BuiltBook, chapter_files, chapter_source, folder};
@@ -365,16 +366,19 @@ fn the_chapter_uses_every_diagram_and_every_figure_has_an_expectation() {
 fn the_text_refers_to_every_figure_by_its_number() {
     let (prose, _) = prose_and_references();
     // A bare figure without a caption has no number, and stays in its place.
-    let has_number = |block: &String| !block.contains("\nbare\n") || block.lines().any(is_caption);
-    let blocks: String = pieces().into_iter().skip(1).step_by(2).filter(has_number).collect();
-    let labels = blocks.lines().filter_map(|line| line.strip_prefix("label = "));
-    let links = (1..)
-        .zip(labels)
-        .map(|(number, label)| format!("Figure {number}](#{}", label.trim_matches('"')));
+    let has_number = |block: &str| !block.contains("\nbare\n") || block.lines().any(is_caption);
+    let (count, mut before, mut links) = (FigureCount::default(), String::new(), BTreeSet::new());
+    for [text, block] in pieces().as_chunks().0 {
+        before += text;
+        if let Some(label) = option(block, "label").filter(|_| has_number(block)) {
+            let is_folded = before.rfind("<details") > before.rfind("</details>");
+            links.insert(format!("Figure {}](#{label}", count.next(is_folded)));
+        }
+    }
     let starts = prose.match_indices("[Figure ").map(|(start, _)| &prose[start + 1..]);
     let found: BTreeSet<_> =
         starts.filter_map(|rest| Some(rest.split_once(')')?.0.to_owned())).collect();
-    assert_eq!(found, links.collect());
+    assert_eq!(found, links);
 }
 
 /// The site's page, the EPUB and the PDF join the sections, so an anchor must name one heading.

@@ -2,10 +2,11 @@
 
 use super::expand;
 use super::tests::{HTML, PAPER, error};
+use crate::numbering::FigureCount;
 use crate::output::{HostPage, OutputTarget, Site};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::fs;
 
 const RUN: &str = "cap?mode=cp&n=3&clients=2&pace=manual&part=none&len=2s&jitter=0%&ev=pB@0.8";
@@ -158,13 +159,28 @@ fn a_picture_and_its_link_have_the_zoom_of_the_block() {
 
 #[test]
 fn figure_numbers_continue_across_chapters() {
-    let count = Cell::new(0);
+    let count = FigureCount::default();
     let numbered = |book| OutputTarget { figure_count: Some(&count), ..book };
     let body = "cap?len=1s\ncaption = Five";
     assert!(
         expanded(body, numbered(HTML)).contains("<b>Figure 1.</b> <span data-outcome=\"\">Five")
     );
     assert!(expanded(body, numbered(PAPER)).contains("[*Figure 2. Five*]"));
+}
+
+#[test]
+fn a_figure_in_a_fold_takes_no_number_from_the_main_path() {
+    let figure = block("cap?len=1s\ncaption = Five");
+    let fold = |inside: &str| format!("\n<details>\n<summary>More</summary>\n\n{inside}\n</details>\n\n");
+    let nested = fold(&(fold(&figure) + &figure));
+    let chapter = format!("{figure}{nested}`<details>`\n\n{figure}{}", fold(&figure));
+    for book in [HTML, PAPER] {
+        let count = FigureCount::default();
+        let text = expand(&chapter, OutputTarget { figure_count: Some(&count), ..book }).unwrap();
+        let labels = text.split(if book.html { "<b>Figure " } else { "[*Figure " }).skip(1);
+        let numbers: Vec<_> = labels.map(|rest| rest.split_once('.').unwrap().0).collect();
+        assert_eq!(numbers, ["1", "1a", "1b", "2", "2a"]);
+    }
 }
 
 #[test]

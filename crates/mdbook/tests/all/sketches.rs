@@ -2,8 +2,8 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use mdbook_bivalent::{HostPage, OutputTarget, Site, expand, expand_in};
-use std::cell::{Cell, RefCell};
+use mdbook_bivalent::{FigureCount, HostPage, OutputTarget, Site, expand, expand_in};
+use std::cell::RefCell;
 
 pub const HTML: OutputTarget<'static> = OutputTarget {
     html: true,
@@ -100,7 +100,7 @@ fn a_translated_host_page_gets_both_images_as_files() {
 #[test]
 fn a_bare_figure_has_a_number_only_with_a_caption() {
     for book in [HTML, PAPER] {
-        let count = Cell::new(0);
+        let count = FigureCount::default();
         let book = OutputTarget { figure_count: Some(&count), ..book };
         let plain = expand(&block("label = fig-a"), book).expect("a sketch");
         assert!(plain.contains(" id=\"fig-a\"") && !plain.contains("CAP: "), "{plain}");

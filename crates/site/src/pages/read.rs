@@ -10,10 +10,10 @@ use crate::templates::list;
 use crate::{images, messages, versions};
 use anyhow::{Result, anyhow, ensure};
 use i18n::tr;
-use mdbook_bivalent::{BOOK_SWITCHES, BlockError, HostPage, OutputTarget, expand_in};
+use mdbook_bivalent::{BOOK_SWITCHES, BlockError, FigureCount, HostPage, OutputTarget, expand_in};
 use minijinja::{Value, context};
 use std::borrow::Cow;
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
@@ -151,7 +151,7 @@ fn with_fold_attributes(html: &str) -> Result<String> {
 /// Fails if a block is invalid, or if one of its claims is false.
 pub fn files(site: &Site<'_>, selection: Selection<'_>) -> Result<Vec<(String, String)>> {
     let images = Images { selection, query: site.assets.query(), files: RefCell::default() };
-    let figure_count = Cell::new(0);
+    let figure_count = FigureCount::default();
     let target = OutputTarget {
         html: true,
         site: Some(mdbook_bivalent::Site { from_root: "../", depth: 0 }),

@@ -26,7 +26,7 @@ pub fn answer_label(number: usize) -> String {
 
 /// Returns the plain text that precedes a numbered figure's caption.
 #[must_use]
-pub fn figure_label(number: usize) -> String {
+pub fn figure_label(number: impl std::fmt::Display) -> String {
     tr!("Figure {number}.")
 }
 
