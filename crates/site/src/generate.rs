@@ -246,14 +246,18 @@ impl<'a> Builder<'a> {
         Ok(figure)
     }
 
-    /// Writes a diagram's posters for wide and for narrow screens. Without a run, they show its title.
+    /// Writes a diagram's posters for wide and for narrow screens, and its thumbnail. Without a run,
+    /// they show its title.
     fn write_posters(&self, entry: &Entry, run: Option<&mut Figure>) -> Result<()> {
-        let (wide, narrow) = match run {
-            Some(figure) => (images::poster(figure, None), images::narrow_poster(figure)),
-            None => (images::cover(entry), images::cover(entry)),
+        let pictures = match run {
+            Some(run) => {
+                [images::poster(run, None), images::narrow_poster(run), images::thumbnail(run)?]
+            }
+            None => std::array::repeat(images::cover(entry)),
         };
-        self.write_page(&format!("{}/poster.svg", entry.id), wide)?;
-        self.write_page(&format!("{}/{}", entry.id, images::NARROW_POSTER), narrow)
+        let names = ["poster.svg", images::NARROW_POSTER, images::THUMBNAIL];
+        let mut files = names.into_iter().zip(pictures);
+        files.try_for_each(|(name, image)| self.write_page(&format!("{}/{name}", entry.id), image))
     }
 
     /// Writes a diagram's page and the files next to it. If [`Options::images`] excludes the diagram,

@@ -1,10 +1,13 @@
 //! The site's static SVG images and their paths.
 
+use anyhow::{Result, anyhow};
 use content::lessons::Example;
 use content::tours::TourStep;
 use figure::image::{render_poster, render_svg};
+use figure::panes::SUMMARY;
 use figure::{Entry, Figure, Frame, MAIN_VIEW};
 use i18n::translate;
+use params::Warning;
 use po_files::east_asian;
 use scene::metrics::without_line_breaks;
 use scene::{Scene, TextStyle};
@@ -18,6 +21,12 @@ pub const NARROW_POSTER_SIZE: (u16, u16) = (368, 330);
 
 /// The file name of that poster, in the diagram's folder.
 pub const NARROW_POSTER: &str = "poster-narrow.svg";
+
+/// The size of a diagram's picture on the front page, where it is shown at about this size.
+pub const THUMBNAIL_SIZE: (u16, u16) = (360, 290);
+
+/// The file name of that picture, in the diagram's folder.
+pub const THUMBNAIL: &str = "thumbnail.svg";
 
 /// The name of the folders that hold the images of examples, tour steps and incidents.
 pub const FOLDER: &str = "stills";
@@ -64,6 +73,19 @@ pub fn poster(figure: &mut Figure, view: Option<&str>) -> String {
 /// Draws the main picture of a run at its playhead, as a phone shows it at first.
 pub fn narrow_poster(figure: &mut Figure) -> String {
     render_poster(figure, frame(MAIN_VIEW, NARROW_POSTER_SIZE), Coloring::Auto)
+}
+
+/// Draws the summary of a run, for the diagram's card on the front page.
+///
+/// # Errors
+/// Fails if the diagram has no summary.
+pub fn thumbnail(figure: &mut Figure) -> Result<String> {
+    let chosen: Vec<_> = figure.chosen_panes().iter().map(|pane| pane.id).collect();
+    let fault = |warning: Warning| anyhow!(warning.message);
+    figure.set_panes(SUMMARY).map_err(fault)?;
+    let image = render_svg(figure, frame(MAIN_VIEW, THUMBNAIL_SIZE), Coloring::Auto);
+    figure.set_panes(&chosen.join(",")).map_err(fault)?;
+    Ok(image)
 }
 
 fn frame(view: usize, (width, height): (u16, u16)) -> Frame {

@@ -146,7 +146,8 @@ fn when_stored_in_english(file: &str, build_folder: &str) -> Option<Stored> {
         // Any asset that gets here belongs to another build.
         [assets::FOLDER | manual::FOLDER, ..] => None,
         ["boot.js" | "icon.svg" | fallback::FILE] => Some(Stored::AtInstallation),
-        ["histories", _] | [.., "index.html" | "poster.svg" | images::NARROW_POSTER] => {
+        ["histories", _]
+        | [.., "index.html" | "poster.svg" | images::NARROW_POSTER | images::THUMBNAIL] => {
             Some(Stored::WithTheRest)
         }
         // The images of the chapter, the tours and the incidents.
@@ -200,6 +201,7 @@ mod tests {
             ("incidents/kafka-2013/index.html", Some(Stored::WithTheRest)),
             ("assets/new/databases.json", Some(Stored::WithTheRest)),
             ("cap/poster-narrow.svg", Some(Stored::WithTheRest)),
+            ("cap/thumbnail.svg", Some(Stored::WithTheRest)),
             ("offline.html", Some(Stored::AtInstallation)),
             ("zh-Hans/offline.html", Some(Stored::WithLanguage("zh-Hans"))),
             ("assets/new/page.js", Some(Stored::AtInstallation)),

@@ -1,6 +1,6 @@
 //! The embedded templates and the engine that renders them.
 
-use crate::images::{NARROW_POSTER, NARROW_POSTER_SIZE, POSTER_SIZE};
+use crate::images::{NARROW_POSTER, NARROW_POSTER_SIZE, POSTER_SIZE, THUMBNAIL, THUMBNAIL_SIZE};
 use crate::social_card;
 use anyhow::{Context, Result};
 use minijinja::syntax::SyntaxConfig;
@@ -71,6 +71,8 @@ impl Templates {
         engine.add_global("poster_size", size(POSTER_SIZE));
         engine.add_global("narrow_poster", NARROW_POSTER);
         engine.add_global("narrow_poster_size", size(NARROW_POSTER_SIZE));
+        engine.add_global("thumbnail", THUMBNAIL);
+        engine.add_global("thumbnail_size", size(THUMBNAIL_SIZE));
         engine.add_global("card_size", size(social_card::SIZE));
         for (name, source) in SOURCES {
             engine.add_template(name, source)?;

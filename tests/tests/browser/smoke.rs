@@ -111,7 +111,7 @@ fn the_second_stage_gives_every_card_a_picture_in_each_language() {
     write_draft(Stage::Posters, None, &draft).expect("a draft");
     for entry in suite::runs::selected() {
         for language in ["", "zh-Hans/"] {
-            let file = draft.join(format!("{language}{}/poster.svg", entry.id));
+            let file = draft.join(format!("{language}{}/thumbnail.svg", entry.id));
             let poster = fs::read_to_string(&file).expect("a poster");
             // The placeholder has only the title.
             assert!(poster.matches("<text").count() > 3, "{}", file.display());

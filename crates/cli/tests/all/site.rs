@@ -71,9 +71,9 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
     assert_eq!(value_after(&gallery, "property=\"og:title\""), "Bivalent");
     for entry in catalogue::ENTRIES {
         assert!(dir.join(value_after(&gallery, "og:image\"")).is_file(), "{gallery}");
-        let poster_tag = format!("<img src=\"./{}/poster.svg?build=b1\"", entry.id);
+        let image_tag = format!("<img src=\"./{}/thumbnail.svg?build=b1\"", entry.id);
         let (_, cards) = gallery.split_once(" id=\"diagrams\"").expect("the list of diagrams");
-        assert_eq!(cards.matches(&poster_tag).count(), 1, "{gallery}");
+        assert_eq!(cards.matches(&image_tag).count(), 1, "{gallery}");
     }
     let tokens = fs::read_to_string(dir.join("tokens.css")).expect("tokens.css");
     assert_eq!(tokens, scene::tokens::css());
