@@ -48,8 +48,8 @@
 /// option is a method of [`Spec`](crate::Spec): `in RANGE`, `link MAX`, `link_from MIN`,
 /// `interval MIN`, `step STEP`, `log`, `label TEXT`, `when (ID, VALUE)`, `or_when LIST`,
 /// `unless (ID, VALUE)`, `idle LIST`, `advanced`, `unlisted`, `fixed_by (ID, VALUE, DEFAULT)`,
-/// `group TEXT`, `fault`, `factor`, `auto`. [`check`](crate::check) rejects an invalid declaration
-/// at compile time.
+/// `group TEXT`, `fault`, `factor`, `auto`, `buttons LIST`. [`check`](crate::check) rejects an
+/// invalid declaration at compile time.
 ///
 /// If a default depends on other parameters, the line `defaults = FUNCTION;` follows the struct. It
 /// names the implementation of [`Parameters::derived_default`](crate::Parameters::derived_default).

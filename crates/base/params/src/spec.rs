@@ -86,6 +86,9 @@ pub struct Spec {
     pub takes_servers: bool,
     /// True if the parameter also takes the value [`AUTO`], which lies below its range.
     pub takes_auto: bool,
+    /// The options of a choice that its diagram's page offers, if it offers only some. A button sets
+    /// its first value, and is also pressed for those after a `|`.
+    pub buttons: &'static [&'static str],
 }
 
 /// The type and unit of a parameter's values.
@@ -190,6 +193,7 @@ impl Spec {
             factor: false,
             takes_servers: false,
             takes_auto: false,
+            buttons: &[],
         }
     }
 
@@ -359,6 +363,13 @@ impl Spec {
     #[must_use]
     pub const fn auto(mut self) -> Self {
         self.takes_auto = true;
+        self
+    }
+
+    /// Limits a page's control to [some options](Self::buttons) (`buttons &["live|none", "safe"]`).
+    #[must_use]
+    pub const fn buttons(mut self, buttons: &'static [&'static str]) -> Self {
+        self.buttons = buttons;
         self
     }
 
