@@ -187,7 +187,9 @@ export class Controls {
   }
 
   choice(row) {
-    return row.spec.options.length > 3 ? this.select(row) : this.segments(row);
+    const { options, buttons } = row.spec;
+    if (buttons && this.figure.page) return this.segments(row, buttons);
+    return options.length > 3 ? this.select(row) : this.segments(row);
   }
 
   select(row) {
@@ -198,12 +200,13 @@ export class Controls {
     return [el];
   }
 
-  segments(row) {
-    const radios = row.spec.options.map(({ id }) =>
-      h("input", { type: "radio", name: row.id, value: id, onchange: () => this.set(row, id) }),
-    );
-    const labels = row.spec.options.map(({ label }, at) => h("label", {}, radios[at], h("span", {}, label)));
-    row.put = ({ text: value }) => radios.forEach((radio) => (radio.checked = radio.value === value));
+  /** @param {any} row @param {string[]} buttons the values of each button, with `|` between them; it sets the first */
+  segments(row, buttons = row.spec.options.map(({ id }) => id)) {
+    const values = buttons.map((ids) => ids.split("|"));
+    const radios = values.map(([id]) => h("input", { type: "radio", name: row.id, value: id, onchange: () => this.set(row, id) }));
+    const labelOf = (value) => row.spec.options.find(({ id }) => id === value).label;
+    const labels = radios.map((radio) => h("label", {}, radio, h("span", {}, labelOf(radio.value))));
+    row.put = ({ text: value }) => radios.forEach((radio, at) => (radio.checked = values[at].includes(value)));
     row.label = h("span.name", { id: `${row.id}-name` }, row.spec.label);
     return [h("div.segments", { role: "radiogroup", "aria-labelledby": `${row.id}-name` }, ...labels)];
   }

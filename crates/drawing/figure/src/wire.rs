@@ -187,6 +187,10 @@ pub struct Parameter {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     options: Option<Vec<Opt>>,
+    /// The values of each button, if the diagram's page offers only some options.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    buttons: Option<&'static [&'static str]>,
 }
 
 impl Parameter {
@@ -223,6 +227,7 @@ impl Parameter {
             unless: spec.unless,
             advanced: spec.advanced,
             options,
+            buttons: (!spec.buttons.is_empty()).then_some(spec.buttons),
         }
     }
 }
