@@ -188,6 +188,10 @@ impl Figure {
         let Tabs { panes: tabs, picture_count, initial, open } = self.tabs(frame);
         let tab = |(index, panes): (usize, &Vec<Pane>)| PaneTab {
             label: match (index, picture_count) {
+                // The view's name does not describe a pane that only some settings open on.
+                (0, 1) if matches!(panes[..], [Pane { default_when: Some(_), .. }]) => {
+                    tab_label(panes)
+                }
                 (0, 1) => translate(self.entry.views[MAIN_VIEW].label),
                 _ => tab_label(panes),
             },
