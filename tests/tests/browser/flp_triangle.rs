@@ -56,3 +56,23 @@ fn a_tap_or_a_digit_key_drops_an_assumption_on_a_phone() {
     reader.wait_for_verdict("all have decided");
     reader.assert_no_errors("on a phone");
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_page_has_one_button_for_each_corner() {
+    let reader = Reader::without_motion("flp-triangle/?example=voters");
+    reader.wait_for_targets();
+    let buttons = |states: &str| {
+        let script = format!(
+            "return [...document.querySelectorAll('[name$=-give]')]\
+               .map(el => el.value + (el.checked ? '*' : '')).join() === '{states}'"
+        );
+        reader.wait_for(states, &script);
+    };
+    buttons("live*,safe,async");
+    reader.press_named("Give up safety");
+    buttons("live,safe*,async");
+    reader.open_page("flp-triangle/?give=det");
+    buttons("live,safe,async");
+    reader.assert_no_errors("with coins");
+}

@@ -211,9 +211,9 @@ fn a_short_phone_shows_the_essentials_at_once_and_keeps_the_picture_in_view() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_step_opens_the_tab_of_the_pane_that_it_adds() {
     let reader = Reader::blank(&BrowserConfig::new(SHORT_PHONE, Theme::Light));
-    let steps = start_guide(&reader, "flp-triangle");
+    let steps = start_guide(&reader, "bivalence");
     let last = steps.last().expect("a step");
     reader.run("[...document.querySelectorAll('.step-row li button')].at(-1).click()", &[]);
     reader.wait_for_step(last);
-    reader.wait_for_text(".pane-tabs [aria-selected=true]", "Triangle");
+    reader.wait_for_text(".pane-tabs [aria-selected=true]", "Tree");
 }

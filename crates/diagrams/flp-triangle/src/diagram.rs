@@ -4,6 +4,7 @@
 use super::claim::{Assumption, Witness};
 use super::corners::KeptCorners;
 use super::draw::Picture;
+use super::edges::OtherEdges;
 use super::manual_outcome::ManualOutcome;
 use super::outcome::TriangleOutcome;
 use super::params::{Competition, GivenUp, Params};
@@ -20,6 +21,8 @@ use diagram_kit::state_diagram::LifecycleTarget;
 use figure::diagram::{Diagram, RunAt, RunPlan, Sampling, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::knowledge::{Incomparable, Knowledge};
+use figure::panes::SUMMARY;
+use figure::run::Run as _;
 use figure::sketch::{Detail, Sketch};
 use figure::{
     Account, Action, ActionId, Cue, Entry, Frame, LogLine, Mark, MenuItem, Metric, Objects,
@@ -31,8 +34,11 @@ use params::{Parameters, Warning};
 use scene::{Playback, Scene, Target};
 use sim::{Input, Intervention, NodeNames};
 
-/// The diagram, which has no state apart from the run.
-pub struct Triangle;
+/// The diagram.
+#[derive(Default)]
+pub struct Triangle {
+    other_edges: OtherEdges,
+}
 
 fn report_input(at: RunAt<'_, Triangle>) -> ReportInput<'_> {
     ReportInput { params: at.params, run: at.run, now: at.now }
@@ -66,7 +72,7 @@ impl Diagram for Triangle {
     }
 
     fn new(_params: &Params) -> Self {
-        Self
+        Self::default()
     }
 
     /// Reconciles the five switches with `given_up`, the one choice that summarizes them. The
@@ -122,6 +128,7 @@ impl Diagram for Triangle {
 
     fn follow_control(before: &Params, after: &mut Params) {
         crashes::keep_at_zero(before, after);
+        voters::follow_latency(before, after);
     }
 
     /// Unless proposals are manual, the reader can only crash and restart processes.
@@ -145,7 +152,11 @@ impl Diagram for Triangle {
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, play: Playback<'_>, into: &mut Scene) {
-        Picture { params: at.params, run: at.run, zoom: frame.zoom, play }.draw(frame, into);
+        if into.pane(SUMMARY).is_some() {
+            self.other_edges.follow(at.params, at.run.inputs());
+        }
+        let (params, run, other_edges) = (at.params, at.run, &self.other_edges);
+        Picture { params, run, other_edges, zoom: frame.zoom, play }.draw(frame, into);
     }
 
     fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {

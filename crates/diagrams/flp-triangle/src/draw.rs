@@ -1,6 +1,8 @@
 //! Draws the two views: the panes with the processes and the triangle, and the space-time diagram.
 
 mod ballots;
+mod card;
+mod flights;
 pub mod glyph;
 mod heading;
 mod messages;
@@ -10,6 +12,7 @@ mod round;
 mod summary;
 
 use super::claim::Witness;
+use super::edges::OtherEdges;
 use super::params::{Params, Timing};
 use super::protocol::{Msg, Protocol};
 use super::report::ReportInput;
@@ -37,8 +40,9 @@ pub const MESSAGE: MessageStyle = MessageStyle {
 pub const LATE: MessageStyle =
     MessageStyle { symbol: "late", line: Style::stroke(Color::Red, 2.5), ..MESSAGE };
 
-/// The style of an edge of the triangle.
-pub const EDGE: Style = Style::stroke(Color::Ink, 1.5);
+/// The styles of an edge of the triangle, and of the chosen one.
+pub const EDGE: Style = Style::stroke(Color::Muted, 1.5);
+const CHOSEN_EDGE: Style = Style::stroke(Color::Ink, 4.0);
 
 /// The data that the views draw.
 pub struct Picture<'a> {
@@ -46,6 +50,8 @@ pub struct Picture<'a> {
     pub params: &'a Params,
     /// The run and its playhead.
     pub run: &'a Run,
+    /// The runs on the triangle's other edges.
+    pub other_edges: &'a OtherEdges,
     /// The length of time that the space-time diagram shows, relative to its default.
     pub zoom: f32,
     /// The state of the playback.
@@ -58,7 +64,7 @@ impl Picture<'_> {
         let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(canvas, 0.0, Style::fill(Color::Surface));
         match ViewId::of(frame) {
-            ViewId::Triangle => panes::draw(self, canvas, scene),
+            ViewId::Triangle => panes::draw(self, scene),
             ViewId::Messages => self.draw_run(canvas, scene),
         }
     }

@@ -1,12 +1,11 @@
 //! Decides the result of a run.
 
-use super::claim::{Assumption, Witness};
+use super::claim::Witness;
 use super::manual;
-use super::params::Params;
 use super::protocol::Timer;
 use super::report::ReportInput;
 use figure::run::Run as _;
-use figure::{Verdict, VerdictStatus};
+use figure::{Headline, Verdict, VerdictStatus};
 use i18n::tr;
 use machine::{NodeSet, Time};
 use protocols::consensus::Bit;
@@ -45,6 +44,11 @@ impl Safety {
             Self::Invalid(it) => Some((it, tr!("Invalid decision"))),
         }
     }
+}
+
+/// Returns the result of a run that violates safety.
+pub fn unsafe_headline(verdict: &Verdict, title: &str, sentence: String) -> Headline {
+    Headline::of(verdict, title, sentence).termed(tr!("Safety fails"))
 }
 
 /// The progress towards a decision of every running process.
@@ -113,11 +117,5 @@ impl Finding {
         };
         let value = record.decisions(now).next().map(|(.., value)| value);
         Self { safety, progress, waiting, value }
-    }
-
-    /// Returns true if this run has all the properties that no protocol has in every run.
-    pub fn is_lucky(&self, params: &Params) -> bool {
-        matches!((&self.safety, self.progress), (Safety::Holds, Progress::Decided(_)))
-            && Assumption::ALL.iter().all(|it| it.holds(params))
     }
 }

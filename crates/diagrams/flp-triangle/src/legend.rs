@@ -28,8 +28,8 @@ const OWN: &[LegendSymbol] = &[
     symbol("impossible", tr!(const "no protocol guarantees all three corners"), |scene| {
         scene.mark(MIDDLE, Shape::Cross, 6.0, Style::stroke(Color::Red, 3.0));
     }),
-    symbol("possible", tr!(const "a protocol guarantees all three corners"), |scene| {
-        scene.mark(MIDDLE, Shape::Check, 6.0, Style::stroke(Color::Ink, 3.0));
+    symbol("possible", tr!(const "protocol that keeps all three corners"), |scene| {
+        scene.rect(Rect::around(MIDDLE, 13.0, 7.0), 4.0, Style::stroke(Color::Ink, 2.0));
     }),
     symbol("message", tr!(const "message"), |scene| {
         draw::MESSAGE.sample(scene);

@@ -4,7 +4,8 @@
 //! demonstrates it, called the *witness*.
 //!
 //! - `claim` defines the assumptions, and gives the result and the witness for each combination.
-//! - `corners` has the three assumptions that are the triangle's corners.
+//! - `corners` has the three assumptions that are the triangle's corners. `edges` computes the
+//!   run on each edge.
 //! - `protocol` combines the witnesses into one state machine, so that the page needs only one copy
 //!   of the simulator.
 //! - `voters` configures the four voters, with which the page starts, and their adversary.
@@ -31,6 +32,7 @@ mod claim;
 mod competition;
 mod corners;
 mod crashes;
+mod edges;
 mod finding;
 mod manual;
 mod manual_outcome;
@@ -66,20 +68,13 @@ use i18n::tr;
 pub static ENTRY: Entry = Entry {
     title: tr!(const "FLP: the limit of consensus"),
     purpose: tr!(
-        const "Fischer, Lynch and Paterson (FLP) proved that if one process may crash and delays \
-               have no limit, no deterministic protocol always reaches agreement."
+        const "If one process may crash, no deterministic protocol is always safe and live when \
+               delays have no limit."
     ),
     examples: include!("examples.in"),
     subjects: &["paxos", "protocol"],
     controls: &["give", "lat", "loss", "crashes"],
-    hint: tr!(
-        const "Choose a property to give up. If the triangle is shown, you can also click its \
-               edges."
-    ),
-    touch_hint: Some(tr!(
-        const "Choose a property to give up. If the triangle is shown, you can also tap its \
-               edges."
-    )),
+    hint: tr!(const "Choose a property to give up, or select an edge of the triangle."),
     legend: &legend::LEGEND,
     views: VIEWS,
     panes: draw::PANES,
@@ -101,7 +96,7 @@ pub static ENTRY: Entry = Entry {
 };
 
 views! {
-    Triangle => View::new("triangle", tr!(const "Overview")),
+    Triangle => View::new("triangle", tr!(const "Triangle")),
     Messages => View::new("run", tr!(const "Messages")).with_tab().about(tr!(
         const "Time runs from left to right, and each arrow is a message. With three processes, a \
                round that repeats is drawn once. Zoom out to see all messages."

@@ -2,7 +2,7 @@
 
 use super::claim::Witness;
 use super::competition::{self, Chosen};
-use super::finding::{Finding, Progress, Safety};
+use super::finding::{Finding, Progress, Safety, unsafe_headline};
 use super::narration::rule;
 use super::protocol::Protocol;
 use super::report::ReportInput;
@@ -104,7 +104,7 @@ impl Outcome for ManualOutcome<'_> {
 
     fn headline(&self) -> Headline {
         if let Some((verdict, title)) = self.finding.safety.violation() {
-            return Headline::of(verdict, title, self.event());
+            return unsafe_headline(verdict, title, self.event());
         }
         let is_safe = self.report.witness() == Witness::Manual;
         let tone = match self.finding.progress {
@@ -118,7 +118,11 @@ impl Outcome for ManualOutcome<'_> {
             (Progress::Idle | Progress::Running, _) => tr!("No consensus yet").to_owned(),
             _ => tr!("No value is chosen").to_owned(),
         };
-        Headline::new(tone, title, self.event()).explained_by(DECIDED.0)
+        let headline = Headline::new(tone, title, self.event()).explained_by(DECIDED.0);
+        match self.finding.progress {
+            Progress::Decided(_) => headline.plainly(tr!("They reached agreement")),
+            _ => headline,
+        }
     }
 
     fn moment(&self) -> Option<Time> {

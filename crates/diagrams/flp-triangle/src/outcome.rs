@@ -3,7 +3,7 @@
 use super::claim::Witness;
 use super::competition::{self, Chosen, MIDDLE};
 use super::crashes::has_own_crash;
-use super::finding::{Finding, Progress, Safety, stalled_since};
+use super::finding::{Finding, Progress, Safety, stalled_since, unsafe_headline};
 use super::measure::sampled_length;
 use super::narration::{HELD_VOTE, held_vote, rule};
 use super::report::ReportInput;
@@ -310,7 +310,7 @@ impl Outcome for TriangleOutcome<'_> {
             (self.report.outside_model(), self.report.arrived(Time::ZERO, now).count());
         let sentence = sentences(&self.event(), note.unwrap_or_default());
         if let Some((verdict, title)) = self.finding.safety.violation() {
-            return Headline::of(verdict, title, sentence);
+            return unsafe_headline(verdict, title, sentence);
         }
         let headline = match self.finding.progress {
             Progress::Endless(_) => {
@@ -329,6 +329,7 @@ impl Outcome for TriangleOutcome<'_> {
                     ),
                 };
                 Headline::new(Tone::Violated, tr!("No process ever decides"), sentence)
+                    .termed(tr!("Liveness fails"))
             }
             Progress::Decided(_) if witness == Witness::WaitAll && record.crashes(now) > 0 => {
                 let sentence = tr!(
@@ -336,24 +337,30 @@ impl Outcome for TriangleOutcome<'_> {
                      processes forever."
                 );
                 Headline::new(Tone::Measured, tr!("Consensus only by luck"), sentence)
+                    .plainly(tr!("They agreed, by luck"))
             }
             Progress::Decided(_) => {
                 let (tone, caveat) = assess_consensus(witness, self.loss_count() > 0);
                 let caveat = if note.is_none() { caveat } else { "" };
                 Headline::new(tone, tr!("Consensus in this run"), sentences(&sentence, caveat))
+                    .plainly(tr!("They reached agreement"))
             }
             Progress::AllCrashed => headline_without_survivors(),
             Progress::Stalled | Progress::NoMajority => {
-                Headline::new(Tone::Measured, tr!("Stalled"), sentence)
+                let term =
+                    if note.is_some() { tr!("Outside FLP's model") } else { tr!("No consensus") };
+                Headline::new(Tone::Measured, tr!("Stalled"), sentence).termed(term)
             }
             Progress::OutOfTime => {
                 Headline::new(Tone::Measured, tr!("Undecided at the run's end"), sentence)
+                    .termed(tr!("No consensus yet"))
             }
             Progress::Running | Progress::Idle => match self.chosen() {
                 Some(Chosen { value, .. }) => {
                     Headline::new(Tone::Waiting, tr!("{value} is chosen"), sentence)
                 }
-                None => Headline::new(Tone::Waiting, tr!("No consensus yet"), sentence),
+                None => Headline::new(Tone::Waiting, tr!("No consensus yet"), sentence)
+                    .plainly(tr!("Still undecided")),
             },
         };
         headline.explained_by(DECIDED.0)
@@ -451,22 +458,15 @@ impl Outcome for TriangleOutcome<'_> {
     }
 
     fn caption(&self) -> String {
+        if let Some(caption) = self.report.voters_caption(&self.finding) {
+            return caption;
+        }
         let [sender, name] = HELD_VOTE.map(marked);
         match (self.finding.progress, self.report.witness()) {
             (Progress::Endless(_), Witness::Duel | Witness::Unsafe) => tr!(
                 "{name} rejects every accept request, because it has just promised the other \
                  proposer's higher ballot. No value is ever chosen.",
                 name = marked(MIDDLE)
-            ),
-            (Progress::Endless(_), Witness::Undecided) if self.report.params.voters => tr!(
-                "Without liveness, an endless run is allowed. The adversary restores the tie in every \
-                 round, but no voter decides wrongly."
-            )
-            .to_owned(),
-            (Progress::Endless(_), _) if self.report.params.voters => tr!(
-                "Each voter adopts the majority of its first three votes. Votes take {delay}, but an \
-                 adversary makes one late for each voter, and restores the tie.",
-                delay = duration(self.report.params.latency.as_us())
             ),
             (Progress::Endless(_), Witness::Undecided) => tr!(
                 "Without liveness, an endless run is allowed. The adversary delays {sender}'s vote \

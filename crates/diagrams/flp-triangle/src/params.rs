@@ -13,7 +13,7 @@ choice! {
         /// Processes may never decide.
         Liveness "live" => "liveness",
         /// Message delays are bounded, so the protocol can use timeouts.
-        Asynchrony "async" => "asynchrony (use timeouts)",
+        Asynchrony "async" => "asynchrony",
         /// Processes may toss coins.
         Determinism "det" => "determinism (toss coins)",
         /// The protocol assumes that no process crashes.
@@ -128,8 +128,8 @@ params! {
         "len" length: Duration = secs(1), in ms(200)..=secs(10), link secs(60), log, label "run length", group "Run";
         /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run", advanced;
-        /// The one property to give up. If several are switched off, this shows the one that determines the protocol.
-        "give" given_up: Choice(GivenUp) = GivenUp::Nothing, label "property to give up", when ("protocol", "auto"), group "Properties";
+        /// The one property to give up. If several are switched off, this shows the one that determines the protocol. The page has a button for each corner of the triangle, and shows `none` as liveness.
+        "give" given_up: Choice(GivenUp) = GivenUp::Nothing, label "property to give up", when ("protocol", "auto"), group "Properties", buttons &["live|none", "safe", "async"];
         /// The share of messages that are lost. Any loss is outside the theorem's model, in which every message arrives.
         "loss" loss: Share = 0, in 0..=percent(50), label "message loss", group "Faults", fault;
         /// No message that is sent before this time is lost at random. A scenario's figure sets it to spare its preparation.

@@ -219,13 +219,13 @@ impl<'a> ReportInput<'a> {
 
     /// Returns each task's id, and true if the task is completed.
     pub fn tasks(&self) -> Vec<(&'static str, bool)> {
-        let keeps_all = self.witness() == Witness::Impossible;
+        let keeps_rule = self.witness().is_tied();
         let all_decided = self.record().last_decision_time(self.now).is_some();
         let rounds = self.record().rounds(self.now).unwrap_or(0);
         let mut tasks = vec![
-            ("fifty", keeps_all && !all_decided && rounds >= 50),
-            ("end", keeps_all && all_decided),
-            ("stall", keeps_all && self.params.voters && stalled_since(self, self.now).is_some()),
+            ("fifty", keeps_rule && !all_decided && rounds >= 50),
+            ("end", keeps_rule && all_decided),
+            ("stall", keeps_rule && self.params.voters && stalled_since(self, self.now).is_some()),
         ];
         let assumptions = Assumption::ALL.into_iter();
         tasks.extend(assumptions.map(|dropped| {

@@ -3,16 +3,24 @@
 //! Each edge is one edit of their rule, and the same adversary plays against all of them.
 
 use super::claim::{Claim, Witness};
+use super::finding::{Finding, Progress, Safety};
 use super::params::Params;
 use super::protocol::{Msg, Protocol};
 use super::report::ReportInput;
+use diagram_kit::agreement::notation::bit;
+use diagram_kit::parts::text::series;
 use diagram_kit::voters::{self, Chooser, Rounds};
 use figure::Cue;
+use figure::names::node::marked;
 use i18n::tr;
 use machine::Time;
 use params::Warning;
 use protocols::consensus::voters::{Rule, VOTERS, Vote};
+use scene::number::duration;
 use sim::{Intervention, PlannedIntervention, Setup, World};
+
+/// The number of latencies in which the voters decide with a timeout, despite a crash.
+const ROUNDS_MIN: u64 = 5;
 
 /// Returns the voters' rule, unless another protocol runs.
 pub fn rule(params: &Params) -> Option<Rule> {
@@ -49,6 +57,13 @@ pub fn follow_change(before: &Params, after: &mut Params) {
         after.voters = false;
     } else if before.voters && (!after.voters || after.has_leaderless_paxos()) {
         (after.voters, after.processes) = (false, usual.processes);
+    }
+}
+
+/// Lengthens the run after a change of the latency, so that every edge has time to decide.
+pub fn follow_latency(before: &Params, after: &mut Params) {
+    if after.voters && after.latency != before.latency && after.length == before.length {
+        after.length = after.length.max(after.latency * ROUNDS_MIN + voters::rest(after.latency));
     }
 }
 
@@ -113,6 +128,43 @@ impl ReportInput<'_> {
     /// Returns the rounds of the computed run, if the voters run.
     pub fn rounds(&self) -> Option<Rounds> {
         Some(Rounds::of::<Protocol>(self.record(), rule(self.params)?, self.params.latency))
+    }
+
+    /// Returns the caption of a finished run of the voters, unless it needs a general explanation.
+    pub fn voters_caption(&self, finding: &Finding) -> Option<String> {
+        let (losses, crashes) =
+            (self.record().random_losses(self.now), self.record().crashes(self.now));
+        let (value, latency) = (finding.value.map_or_default(bit), self.params.latency);
+        Some(match (rule(self.params)?, &finding.safety, finding.progress) {
+            (_, Safety::Disagreement(_), _) => tr!(
+                "Each voter decides at once, by the majority of its first three votes. They hear \
+                 different votes, so some decide 0 and others decide 1."
+            )
+            .to_owned(),
+            (_, _, Progress::Endless(_)) => tr!(
+                "Four voters must agree on 0 or 1, and decide only when it is safe. An adversary \
+                 who makes some votes {delay} late can keep them tied forever.",
+                delay = duration(voters::lateness(latency).as_us())
+            ),
+            (Rule::Timeout(timeout), _, Progress::Decided(_)) => tr!(
+                "With a limit on delays, a voter can wait up to {timeout} for a late vote. The \
+                 adversary can no longer keep the tie, and the voters decide {value}.",
+                timeout = duration(timeout.as_us())
+            ),
+            (Rule::FirstThree, _, Progress::Decided(_)) if losses == 0 && crashes == 1 => tr!(
+                "After the crash, the other three need each other's votes, so none can be left out. \
+                 They decide {value}, but FLP needs only one run that never ends."
+            ),
+            (_, _, Progress::Stalled) if losses > 0 && crashes < 2 => tr!(
+                "The network has lost one vote, and {names} can no longer finish a round. This stall is \
+                 outside FLP's model, in which every message arrives."
+                    | "The network has lost {count} votes, and {names} can no longer finish a round. \
+                       This stall is outside FLP's model, in which every message arrives."
+                        % losses,
+                names = series(finding.waiting.iter().map(marked).collect())
+            ),
+            _ => return None,
+        })
     }
 
     /// Returns the cues up to `self.now`, if the voters run.

@@ -38,14 +38,14 @@ fn the_higher_token_reaches_the_storage_before_a_rejection() {
 #[test]
 fn a_run_that_has_all_three_corners_is_not_called_impossible() {
     let (_, text) = changed("flp-triangle", &[("crashes", "1")]);
-    assert!(text.contains("Not in every run") && !text.contains("impossible"), "{text}");
+    assert!(text.contains("not guaranteed") && !text.contains("impossible"), "{text}");
     assert!(changed("flp-triangle", &[]).1.contains("all three: impossible"));
 
     let mut figure = crate::helpers::former_start("flp-triangle");
     assert!(main_texts(&mut figure).join(" ").contains("all three: impossible"));
     crate::controls::apply(&mut figure, &("crashes", "1".to_owned()));
     let text = main_texts(&mut figure).join(" ");
-    assert!(text.contains("Not in every run") && !text.contains("impossible"), "{text}");
+    assert!(text.contains("not guaranteed") && !text.contains("impossible"), "{text}");
 }
 
 #[test]

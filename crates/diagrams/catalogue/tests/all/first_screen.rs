@@ -187,7 +187,7 @@ fn an_untouched_page_has_a_result_that_each_visible_control_affects() {
 #[test]
 fn a_diagram_has_at_most_three_tabs() {
     const TABS: [(&str, &[&str]); 15] = [
-        ("flp-triangle", &["Overview", "Messages"]),
+        ("flp-triangle", &["Triangle", "Messages"]),
         ("bivalence", &["Overview"]),
         ("cap", &["Cluster"]),
         ("pacelc", &["Decision tree", "Mechanisms", "Map"]),

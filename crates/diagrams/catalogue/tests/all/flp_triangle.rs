@@ -1,9 +1,10 @@
 //! The verdicts and metrics of the FLP triangle for known links.
 
+mod edges;
 mod tallies;
 
 use crate::agreeing_texts::{explanation, with_change};
-use crate::first_screen::{SIZES, draw, draw_tabs, main_texts, pane_ids};
+use crate::first_screen::{SIZES, draw, draw_tabs, pane_ids};
 use crate::helpers::{intervene, metric_text, status};
 use crate::lessons;
 use crate::slider_helpers::{adjusted, apply_cure, means};
@@ -328,34 +329,17 @@ fn the_main_picture_shows_the_held_vote_at_its_barrier() {
 }
 
 #[test]
-fn the_corners_give_the_verdicts_of_the_run() {
-    let failures = ["they disagree", "not valid", "never decides", "stalled"];
-    for (query, failure) in [
-        ("", Some("never decides")),
-        ("safe=off", Some("they disagree")),
-        ("safe=off&lose=validity", Some("not valid")),
-        ("async=off", None),
-        ("crash=off", None),
-        ("loss=50%", Some("stalled")),
-        ("down=2", Some("stalled")),
-    ] {
-        let texts = main_texts(&mut run(&format!("flp-triangle?{query}")));
-        let shown = failures.into_iter().filter(|it| texts.iter().any(|text| text == it));
-        assert!(shown.eq(failure), "{query}: {texts:?}");
-    }
-}
-
-#[test]
-fn the_triangle_is_beside_every_stage_that_leaves_room_for_it() {
+fn the_triangle_is_alone_for_the_voters_and_beside_every_other_stage_that_leaves_room() {
     for (query, panes) in [
         ("", "stage,summary"),
-        ("voters=on&async=off&states=on", "stage,summary"),
+        ("voters=on", "summary"),
+        ("voters=on&async=off&states=on", "summary"),
         ("states=on", "stage,summary"),
-        ("async=off&states=on", ""),
-        ("paxos=adopt", ""),
-        ("paxos=duel", ""),
-        ("paxos=turns", ""),
-        ("protocol=paxos", ""),
+        ("async=off&states=on", "stage"),
+        ("paxos=adopt", "stage"),
+        ("paxos=duel", "stage"),
+        ("paxos=turns", "stage"),
+        ("protocol=paxos", "stage"),
         ("paxos=duel&panes=summary", "summary"),
     ] {
         let scene = draw(&mut run(&format!("flp-triangle?{query}")), 0, SIZES[0]);
@@ -496,23 +480,4 @@ fn decisions_have_the_colours_of_their_values() {
     let has = |query, colour| shapes(query).iter().any(|shape| shape.contains(colour));
     assert!(has("give=safe&same=on", "Green") && has("give=safe&same=on", "Orange"));
     assert!(!has("give=det&same=on", "Green") && has("give=det&same=on", "Orange"));
-}
-
-#[test]
-fn the_picture_claims_no_guarantee_outside_the_model() {
-    let (possible, void) = ("possible", "No guarantee");
-    for (query, shown, absent) in [
-        ("det=off", possible, void),
-        ("crash=off", possible, void),
-        ("det=off&who=none&seed=20&loss=36%25", void, possible),
-        ("det=off&n=5&ev=xA@0.001,xB@0.001", void, possible),
-        ("det=off&crashes=2", void, possible),
-        ("crash=off&down=1", void, possible),
-        ("safe=off&lose=validity", "not valid", "may disagree"),
-    ] {
-        let mut figure = crate::helpers::run(&format!("flp-triangle?{query}"));
-        let texts = main_texts(&mut figure);
-        let has = |text: &str| texts.join(" ").contains(text);
-        assert!(has(shown) && !has(absent), "{query}: {texts:?}");
-    }
 }

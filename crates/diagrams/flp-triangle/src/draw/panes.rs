@@ -24,23 +24,20 @@ const WHOLE_STAGE: &[&[(&str, &str)]] = &[
     &[("states", "on"), ("async", "off"), ("voters", "off")],
 ];
 
-/// The panes, in the order of their places.
+/// The panes, in the order of their places. The four voters open on the triangle alone.
 pub const PANES: &[Pane] = &[
-    Pane { default_unless: WHOLE_STAGE, ..Pane::new(STAGE, tr!(const "One round"), (305.0, 260.0)) }.about(
+    Pane { default_when: Some(("voters", "off")), ..Pane::new(STAGE, tr!(const "Votes"), (305.0, 260.0)) }.about(
         tr!(const "The processes exchange their messages, under the protocol that the chosen properties allow."),
     ),
-    Pane { default_unless: WHOLE_STAGE, ..Pane::new(SUMMARY, tr!(const "Triangle"), (305.0, 250.0)) }
+    Pane { default_unless: WHOLE_STAGE, ..Pane::new(SUMMARY, tr!(const "Triangle"), (325.0, 290.0)) }
         .about(tr!(
-            const "A triangle has the corners safety, liveness and asynchrony. Each edge keeps two \
-                   corners, and gives up the third."
+            const "A triangle has the corners safety, liveness and asynchrony. Each edge gives up \
+                   one corner, and shows the outcome of a run."
         )),
 ];
 
-/// Draws the chosen panes. Without any, the stage fills `canvas`.
-pub fn draw(picture: &Picture<'_>, canvas: Rect, scene: &mut Scene) {
-    if scene.panes.is_empty() {
-        return draw_stage(picture, canvas, scene);
-    }
+/// Draws the chosen panes.
+pub fn draw(picture: &Picture<'_>, scene: &mut Scene) {
     scene.draw_panes(&mut |pane, scene| match pane.id {
         STAGE => draw_stage(picture, pane.area, scene),
         _ => summary::draw(picture, scene),

@@ -1,13 +1,13 @@
 //! The processes of the main picture, each with the tally of the messages that it has counted.
 
 use super::{Picture, messages};
-use crate::protocol::{Protocol, State, Timer};
+use crate::edges::Process;
+use crate::protocol::{Protocol, Timer};
 use crate::tally::Tally;
+use crate::text;
 use crate::voting::Voting;
-use crate::{sketch, text};
 use diagram_kit::agreement::actor;
-use diagram_kit::agreement::notation::circle;
-use diagram_kit::cast::{self, Fill, Node, Side, Status, Value};
+use diagram_kit::cast::{self, Fill, Node, Side, Value};
 use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
@@ -159,29 +159,15 @@ pub fn draw(picture: &Picture<'_>, field: Rect, scene: &mut Scene) {
 }
 
 fn draw_process(picture: &Picture<'_>, ring: &Ring, node: NodeId, scene: &mut Scene) {
-    let (record, world, now) = (picture.record(), picture.run.playhead(), picture.now());
-    let (at, state) = (ring.centres[node.index()], world.state(node));
-    let decision = record.decisions(now).find(|(_, decider, _)| *decider == node);
-    let input = circle(record.proposals[node.index()].unwrap_or_default(), Fill::Hollow);
-    let (value, symbol) = match (decision, state) {
-        (_, None) => (input, "crash"),
-        (Some((.., value)), _) => (circle(value, Fill::Solid), "decision"),
-        (_, Some(State::BenOr(it))) => (circle(it.value, Fill::Hollow), "value"),
-        (_, Some(State::Paxos(it))) => {
-            (it.vote().map_or(input, |(_, value)| circle(value, Fill::Pale)), "value")
-        }
-        (_, Some(State::FloodSet(it))) => {
-            (Value::new(sketch::digits(*it.inner()), Fill::Hollow), "value")
-        }
-        (_, Some(State::Naive(_) | State::Voters(_))) => (input, "value"),
-    };
+    let (world, now, at) = (picture.run.playhead(), picture.now(), ring.centres[node.index()]);
+    let Process { value, status, symbol } = Process::of(picture.run, node);
+    let is_waiting = value.fill != Fill::Solid;
     if let Protocol::BenOr(Voting { timeout: Some(timeout), .. }) = picture.run.setup().machine
-        && let Some(due) = world.timer(node, Timer::BenOr(())).filter(|_| decision.is_none())
+        && let Some(due) = world.timer(node, Timer::BenOr(())).filter(|_| is_waiting)
     {
         let remaining = 1.0 - cast::progress(due.saturating_sub(timeout), due, now);
         cast::timer(scene, (at, ring.radius), remaining, Color::Gray);
     }
-    let status = if state.is_some() { Status::Running } else { Status::Crashed };
     let (name, was_down) = (&marked(node), picture.has_crashed(node));
     let process = Node { target: actor(node), name, value, status, was_down };
     let body = Rect::around(at, ring.radius, ring.radius);

@@ -1,16 +1,20 @@
-//! The summary: three coloured corners, three edges that each give up the opposite corner, and the
-//! impossible middle.
+//! The summary: three coloured corners, and three edges that each give up the opposite corner. A card
+//! on each edge shows its run, and the middle is impossible. A run that keeps all three corners, with
+//! coins or without crashes, has its card below the triangle.
 
-use super::{EDGE, Picture, glyph};
+use super::card::{self, Seats};
+use super::{CHOSEN_EDGE, EDGE, Picture, glyph};
 use crate::claim::{Assumption, Witness};
 use crate::corners::{CORNERS, KeptCorners};
-use crate::finding::{Finding, Progress, Safety};
+use crate::edges::{EdgeRun, chosen_corner};
+use crate::finding::{Progress, Safety};
 use crate::params::GivenUp;
 use crate::target::TriangleTarget;
-use diagram_kit::summary::{draw_label, draw_wordings, mark_this_run, this_run_size};
+use diagram_kit::summary::{draw_label, draw_wordings};
 use figure::panes::Label;
 use i18n::tr;
-use scene::{Anchor, Color, Hit, Point, Rect, Scene, Shape, Style};
+use scene::layout::Span::{Fixed, Share};
+use scene::{Color, Hit, Point, Rect, Scene, Shape, Style};
 
 /// The labels of one corner, and of the edge that gives it up.
 struct Corner {
@@ -18,7 +22,8 @@ struct Corner {
     name: Label,
     meaning: Label,
     edge: Label,
-    price: Label,
+    /// The four voters' rule on that edge.
+    rule: Label,
 }
 
 /// The top, left and right corners.
@@ -26,27 +31,25 @@ const TEXTS: [Corner; 3] = [
     Corner {
         color: Color::Blue,
         name: Label { id: "safety", text: tr!(const "Safety") },
-        meaning: Label { id: "safety-note", text: tr!(const "valid agreement") },
-        edge: Label { id: "no-safety", text: tr!(const "No safety") },
-        price: Label { id: "no-safety-note", text: tr!(const "may disagree") },
+        meaning: Label { id: "safety-note", text: tr!(const "one proposal wins") },
+        edge: Label { id: "no-safety", text: tr!(const "Give up safety") },
+        rule: Label { id: "no-safety-note", text: tr!(const "decide at once") },
     },
     Corner {
         color: Color::Green,
         name: Label { id: "liveness", text: tr!(const "Liveness") },
-        meaning: Label { id: "liveness-note", text: tr!(const "termination") },
-        edge: Label { id: "no-liveness", text: tr!(const "No liveness") },
-        price: Label { id: "no-liveness-note", text: tr!(const "may never decide") },
+        meaning: Label { id: "liveness-note", text: tr!(const "everyone decides") },
+        edge: Label { id: "no-liveness", text: tr!(const "Give up liveness") },
+        rule: Label { id: "no-liveness-note", text: tr!(const "decide if 3 agree") },
     },
     Corner {
         color: Color::Red,
         name: Label { id: "asynchrony", text: tr!(const "Asynchrony") },
         meaning: Label { id: "asynchrony-note", text: tr!(const "no delay limit") },
-        edge: Label { id: "no-asynchrony", text: tr!(const "No asynchrony") },
-        price: Label { id: "no-asynchrony-note", text: tr!(const "needs timeouts") },
+        edge: Label { id: "no-asynchrony", text: tr!(const "Assume a delay limit") },
+        rule: Label { id: "no-asynchrony-note", text: tr!(const "wait for late votes") },
     },
 ];
-/// The price of safety for a protocol that keeps agreement, and gives up validity.
-const NO_VALIDITY: Label = Label { text: tr!(const "not valid"), ..TEXTS[0].price };
 const MIDDLE: Label = Label { id: "impossible", text: tr!(const "all three: impossible") };
 const CONDITIONS: Label =
     Label { id: "impossible-note", text: tr!(const "if deterministic and crash-tolerant") };
@@ -56,9 +59,9 @@ pub const LABELS: &[Label] = &{
     let mut labels = [MIDDLE; 4 * TEXTS.len() + 2];
     let mut index = 0;
     while index < TEXTS.len() {
-        let Corner { name, meaning, edge, price, .. } = TEXTS[index];
+        let Corner { name, meaning, edge, rule, .. } = TEXTS[index];
         (labels[4 * index], labels[4 * index + 1]) = (name, meaning);
-        (labels[4 * index + 2], labels[4 * index + 3]) = (edge, price);
+        (labels[4 * index + 2], labels[4 * index + 3]) = (edge, rule);
         index += 1;
     }
     labels[4 * index + 1] = CONDITIONS;
@@ -66,160 +69,143 @@ pub const LABELS: &[Label] = &{
 };
 
 /// The largest size of the drawing.
-const SIZE_MAX: (f32, f32) = (640.0, 430.0);
-/// The share of a slope, from the top, at which its label ends.
-const LABEL_SHARE: f32 = 0.3;
+const SIZE_MAX: (f32, f32) = (900.0, 500.0);
+
+/// The sizes of a card and of its parts.
+#[derive(Clone, Copy)]
+struct CardSize {
+    /// The usual width, and that of the chosen card.
+    widths: [f32; 2],
+    padding: f32,
+    /// The heights of a line of text, of the processes, and of the room for their messages.
+    line: f32,
+    row: f32,
+    air: f32,
+}
+
+impl CardSize {
+    fn new(area: Rect, line: f32) -> Self {
+        let widths = [(area.w * 0.29).max(124.0), (area.w * 0.375 - 6.0).max(124.0)];
+        let row = (area.h / 12.0).min(widths[0] / 5.5).clamp(22.0, 40.0);
+        let air = (area.h * 0.155).min(row * 2.2);
+        Self { widths, padding: row * 0.4 - 4.0, line, row, air }
+    }
+
+    fn height(self, has_rule: bool, is_chosen: bool) -> f32 {
+        let lines = if has_rule { 3.0 } else { 2.0 };
+        let air = if is_chosen { self.air } else { self.padding };
+        lines * self.line + air + self.row + 2.5 * self.padding
+    }
+}
 
 struct Summary<'a> {
     picture: &'a Picture<'a>,
+    /// The figure's own run.
+    own: EdgeRun,
+    /// The index of the corner that this run gives up.
+    chosen: Option<usize>,
     area: Rect,
     /// The boxes of the corners.
     boxes: [Rect; 3],
-    /// The property that the protocol of the run gives up.
-    given_up: GivenUp,
-    /// True if the run happens to have all three corners, which its protocol does not guarantee.
-    is_lucky: bool,
-    /// The height of a line of ordinary text.
-    line: f32,
+    size: CardSize,
+    /// The bottom of the cards on the two slopes.
+    cards_bottom: f32,
 }
 
 /// Draws the triangle into the present pane.
 pub fn draw(picture: &Picture<'_>, scene: &mut Scene) {
-    let (text, area) =
-        (scene.typography(), scene.bounds().inset(2.0, 2.0).centered(SIZE_MAX.0, SIZE_MAX.1));
+    let (text, chosen) = (scene.typography(), chosen_corner(picture.params));
+    let whole = scene.bounds().inset(1.5, 1.5).centered(SIZE_MAX.0, SIZE_MAX.1);
     let line = text.label.font.line_height();
-    let (w, h) = ((area.w * 0.27).max(108.0), text.heading.font.line_height() + line + 8.0);
-    let bottom = area.bottom() - h.max(h / 2.0 + 2.0 * line + 3.0);
+    let size = CardSize::new(whole, line);
+    // A small triangle has no room for the conditions in its middle.
+    let footer = Fixed(if scene.is_roomy() { 0.0 } else { line + 1.0 });
+    let escape = Fixed(if chosen.is_some() { 0.0 } else { size.row * 1.9 + 18.0 });
+    let [area, footer, escape] = whole.rows([Share(1.0), footer, escape], 0.0);
+    let w = (area.w * 0.21).max(92.0);
+    let h = text.heading.font.line_height() + line + size.padding + 2.0;
+    let base = area.bottom() - size.height(false, false) / 2.0 - h / 2.0;
     let boxes = [
         Rect::new(area.center().x - w / 2.0, area.y, w, h),
-        Rect::new(area.x, bottom, w, h),
-        Rect::new(area.right() - w, bottom, w, h),
+        Rect::new(area.x, base, w, h),
+        Rect::new(area.right() - w, base, w, h),
     ];
-    // A protocol that tries to keep everything is one that may never decide.
-    let given_up = match GivenUp::of(picture.params) {
-        GivenUp::Nothing => GivenUp::Liveness,
-        given_up => given_up,
-    };
-    let finding = Finding::of(&picture.report());
-    let is_lucky = finding.is_lucky(picture.params);
-    let summary = Summary { picture, area, boxes, given_up, is_lucky, line };
-    (0..CORNERS.len()).for_each(|corner| summary.draw_edge(scene, corner));
-    summary.draw_middle(scene);
-    (0..CORNERS.len()).for_each(|corner| summary.draw_corner(scene, corner, &finding));
+    // A card grows upwards when it is chosen, so the slopes leave room above and below theirs.
+    let tallest = size.height(true, chosen.is_some());
+    let lowest = area.bottom() - tallest - 4.0;
+    let cards_bottom = (area.y + h + tallest).midpoint(lowest).min(lowest);
+    let own = EdgeRun::of(&picture.report());
+    let summary = Summary { picture, own, chosen, area, boxes, size, cards_bottom };
+    (0..CORNERS.len()).for_each(|corner| summary.draw_line(scene, corner));
+    (0..CORNERS.len()).for_each(|corner| summary.draw_card(scene, corner));
+    (0..CORNERS.len()).for_each(|corner| summary.draw_corner(scene, corner));
+    summary.draw_middle(scene, footer);
+    if chosen.is_none() {
+        summary.draw_escape(scene, escape.split_top(8.0).1);
+    }
 }
 
 impl Summary<'_> {
-    /// Returns the ends of the edge opposite a corner.
-    fn edge(&self, corner: usize) -> (Point, Point) {
-        let [top, left, right] = self.boxes;
-        let apex = Point::new(top.center().x, top.bottom());
-        let foot = |rect: Rect, share: f32| Point::new(rect.x + rect.w * share, rect.y);
-        match CORNERS[corner] {
-            Assumption::Safety => {
-                (Point::new(left.right(), left.center().y), Point::new(right.x, left.center().y))
-            }
-            Assumption::Liveness => (apex.offset(8.0, 0.0), foot(right, 0.7)),
-            _ => (apex.offset(-8.0, 0.0), foot(left, 0.3)),
-        }
+    /// Returns the run on the edge opposite a corner.
+    fn run(&self, corner: usize) -> &EdgeRun {
+        self.picture.other_edges.runs[corner].as_ref().unwrap_or(&self.own)
     }
 
-    /// Draws the edge opposite a corner, with the price of giving that corner up.
-    fn draw_edge(&self, scene: &mut Scene, corner: usize) {
-        let ((from, to), text, line) = (self.edge(corner), scene.typography(), self.line);
-        scene.line(from, to, EDGE);
-        let (at, top) = (from.lerp(to, LABEL_SHARE), from.lerp(to, LABEL_SHARE).y - 2.0 * line);
-        let top = top.max(from.y + 2.0);
-        let (room, anchor, given_up) = match CORNERS[corner] {
-            Assumption::Safety => {
-                let room = Rect::new(from.x, from.y + 3.0, to.x - from.x, 2.0 * line);
-                (room.inset(2.0, 0.0), Anchor::Middle, GivenUp::Safety)
-            }
-            Assumption::Liveness => {
-                let room = Rect::new(at.x + 5.0, top, self.area.right() - at.x - 5.0, 2.0 * line);
-                (room, Anchor::Start, GivenUp::Liveness)
-            }
-            _ => {
-                let room = Rect::new(self.area.x, top, at.x - 5.0 - self.area.x, 2.0 * line);
-                (room, Anchor::End, GivenUp::Asynchrony)
-            }
-        };
-        let ((name, note), texts) = (room.split_top(line), &TEXTS[corner]);
-        let rect = draw_label(scene, name, (&texts.edge, &[]), text.label.bold().anchor(anchor));
-        let price = match (given_up, Witness::of(self.picture.params)) {
-            (GivenUp::Safety, Witness::AlwaysZero) => &NO_VALIDITY,
-            _ => &texts.price,
-        };
-        let rect = rect.union(draw_label(scene, note, (price, &[]), text.label.anchor(anchor)));
+    /// Returns the ends of the edge opposite a corner.
+    fn ends(&self, corner: usize) -> (Point, Point) {
+        let [top, left, right] = self.boxes.map(Rect::center);
+        [(left, right), (top, right), (top, left)][corner]
+    }
+
+    fn draw_line(&self, scene: &mut Scene, corner: usize) {
+        let (from, to) = self.ends(corner);
+        scene.line(from, to, if self.chosen == Some(corner) { CHOSEN_EDGE } else { EDGE });
+        let (position, rect) =
+            (KeptCorners::without(corner), Rect::around(from.lerp(to, 0.5), 4.0, 4.0));
+        let hit = Hit::pointer_only(TriangleTarget::Position(position.0), position.label(), rect);
+        scene.add_hit(hit.along(from, to).symbol("edge"));
+    }
+
+    /// Returns the card on the edge opposite a corner.
+    fn card(&self, corner: usize, height: f32) -> Rect {
+        let (area, width) = (self.area, self.size.widths[usize::from(self.chosen == Some(corner))]);
+        let shift = area.w * 0.125 + width / 2.0 + 6.0;
+        let bottom = if corner == 0 { area.bottom() } else { self.cards_bottom };
+        let x = area.center().x + [0.0, 1.0, -1.0][corner] * shift.min((area.w - width) / 2.0);
+        Rect::new(x - width / 2.0, bottom - height, width, height)
+    }
+
+    /// Draws the card on the edge opposite a corner. Only the chosen card states the voters' rule.
+    fn draw_card(&self, scene: &mut Scene, corner: usize) {
+        let (texts, text, run) = (&TEXTS[corner], scene.typography(), self.run(corner));
+        let is_chosen = self.chosen == Some(corner);
+        let has_rule = is_chosen && run.has_voters || texts.rule.renamed(scene).is_some();
+        let CardSize { padding, line, row, .. } = self.size;
+        let rect = self.card(corner, self.size.height(has_rule, is_chosen));
+        card::draw_outline(scene, rect, is_chosen);
         let position = KeptCorners::without(corner);
         let hit = Hit::new(TriangleTarget::Position(position.0), position.label(), rect);
-        scene.add_hit(hit.along(from, to).symbol("edge"));
-        if given_up == self.given_up && !self.is_lucky {
-            mark_this_run(scene, from.lerp(to, 0.5).offset(0.0, self.mark_shift(scene, corner)));
+        scene.add_hit(hit.symbol("edge"));
+        let rule = Fixed(if has_rule { line } else { 0.0 });
+        let rows = [Fixed(line), rule, Share(1.0), Fixed(row), Fixed(padding / 2.0), Fixed(line)];
+        let [title, rule, air, row, _, outcome] = rect.inset(3.0, padding).rows(rows, 0.0);
+        let shorter = [tr!("No safety"), tr!("No liveness"), tr!("Limit delays")][corner];
+        draw_label(scene, title, (&texts.edge, &[shorter]), text.label.bold());
+        if has_rule {
+            draw_label(scene, rule, (&texts.rule, &[]), text.note);
+        }
+        let seats = Seats { row, air, count: run.processes.len() };
+        match is_chosen {
+            true => card::draw_playing(scene, self.picture, run, (seats, outcome)),
+            false => card::draw_ended(scene, run, seats, outcome),
         }
     }
 
-    /// Returns the distance by which "this run" moves down from an edge's middle, away from its label.
-    fn mark_shift(&self, scene: &Scene, corner: usize) -> f32 {
-        let is_base = CORNERS[corner] == Assumption::Safety;
-        if is_base { 2.0 - this_run_size(scene).1 / 2.0 } else { 0.0 }
-    }
-
-    /// Draws the verdict on keeping all three corners, which two other assumptions decide.
-    fn draw_middle(&self, scene: &mut Scene) {
-        let ([top, left, _], text, line) = (self.boxes, scene.typography(), self.line);
-        let (verdict, conditions, shape, color) = match self.given_up {
-            GivenUp::Determinism | GivenUp::Crash if self.picture.report().voids_guarantees() => {
-                (tr!("No guarantee"), tr!("with these faults"), Shape::Cross, Color::Ink)
-            }
-            GivenUp::Determinism => (tr!("possible"), tr!("with coins"), Shape::Check, Color::Ink),
-            GivenUp::Crash => (tr!("possible"), tr!("without crashes"), Shape::Check, Color::Ink),
-            _ => (
-                tr!("impossible"),
-                tr!("if deterministic and crash-tolerant"),
-                Shape::Cross,
-                Color::Red,
-            ),
-        };
-        let is_possible = matches!(self.given_up, GivenUp::Determinism | GivenUp::Crash);
-        let has_conditions = is_possible || scene.panes.len() == 1;
-        let at = Point::new(top.center().x, top.bottom() + (left.y - top.bottom()) * 0.5);
-        let size = (self.area.h / 28.0).clamp(8.0, 13.0);
-        scene.mark(at, shape, size, Style::stroke(color, 3.0));
-        let room =
-            Rect::around(at.offset(0.0, size + 5.0 + line / 2.0), self.area.w * 0.18, line / 2.0);
-        let style = text.label.bold().middle().color(color);
-        let rect = match is_possible {
-            true => scene.fit_text(room, &[verdict], style),
-            false if self.is_lucky => scene.fit_text(room, &[tr!("Not in every run")], style),
-            false => draw_label(scene, room, (&MIDDLE, &[verdict]), style),
-        };
-        let room = Rect { y: room.bottom(), h: 2.0 * line, ..room.inset(-self.area.w * 0.04, 0.0) };
-        if is_possible {
-            scene.fit_text(room.split_top(line).0, &[conditions], text.note.middle());
-            let height = this_run_size(scene).1;
-            mark_this_run(scene, Point::new(at.x, room.y + line + 2.0 + height / 2.0));
-        } else if self.is_lucky {
-            mark_this_run(scene, Point::new(at.x, room.y + 2.0 + this_run_size(scene).1 / 2.0));
-        } else if has_conditions {
-            draw_wordings(scene, room, (&CONDITIONS, &[conditions]), text.note.middle());
-        }
-        let rect = rect.union(Rect::around(at, size, size));
-        let is_chosen = Witness::of(self.picture.params) == Witness::Impossible;
-        let hit = match is_chosen || is_possible {
-            true => Hit::pointer_only(TriangleTarget::Claim, verdict, rect),
-            false => Hit::new(
-                TriangleTarget::Position(KeptCorners::ALL.0),
-                KeptCorners::ALL.label(),
-                rect,
-            ),
-        };
-        scene.add_hit(hit.symbol(if shape == Shape::Check { "possible" } else { "impossible" }));
-    }
-
-    /// Draws a corner. Beside the stage, it also says if the run has violated its property.
-    fn draw_corner(&self, scene: &mut Scene, corner: usize, finding: &Finding) {
+    /// Draws a corner, which is dashed if the run gives it up.
+    fn draw_corner(&self, scene: &mut Scene, corner: usize) {
         let (rect, texts, text) = (self.boxes[corner], &TEXTS[corner], scene.typography());
-        let (property, is_kept) = (CORNERS[corner], CORNERS[corner].holds(self.picture.params));
+        let property = CORNERS[corner];
+        let is_kept = property.holds(self.picture.params) && self.chosen != Some(corner);
         glyph::property(scene, rect, (is_kept, texts.color));
         let (name, meaning) = (property.label(), property.short_meaning());
         let (label, symbol) = match is_kept {
@@ -230,31 +216,93 @@ impl Summary<'_> {
         if is_kept {
             scene.rect(rect, 7.0, Style::fill(texts.color).alpha(32));
         }
-        let (name, note) = rect.inset(4.0, 4.0).split_top(text.heading.font.line_height());
+        let room = rect.inset(2.0, self.size.padding / 2.0 + 1.0);
+        let (name, note) = room.split_top(text.heading.font.line_height());
+        let shorter = [tr!("all agree"), tr!("all decide"), tr!("any delay")][corner];
         draw_label(scene, name, (&texts.name, &[]), text.heading);
-        match failure(property, finding) {
-            Some(failure) if scene.panes.len() > 1 => {
-                scene.fit_text(note, &[failure], text.label.bold().middle().color(Color::Red))
-            }
-            _ => draw_label(scene, note, (&texts.meaning, &[]), text.label.middle()),
-        };
+        draw_label(scene, note, (&texts.meaning, &[shorter]), text.label);
     }
-}
 
-/// Describes briefly how the run has failed a corner's property, if it has.
-fn failure(corner: Assumption, finding: &Finding) -> Option<&'static str> {
-    match corner {
-        Assumption::Safety => match (&finding.safety, finding.value) {
-            (Safety::Disagreement(_), _) => Some(tr!("they disagree")),
-            (Safety::DoubleChoice(_), _) => Some(tr!("both chosen")),
-            (Safety::Invalid(_), Some(_)) => Some(tr!("not valid")),
-            _ => None,
-        },
-        Assumption::Liveness => match finding.progress {
-            Progress::Endless(_) => Some(tr!("never decides")),
-            Progress::Stalled | Progress::NoMajority => Some(tr!("stalled")),
-            _ => None,
-        },
-        _ => None,
+    /// Draws the verdict on keeping all three corners. Its conditions are in `footer`, if that has room.
+    fn draw_middle(&self, scene: &mut Scene, footer: Rect) {
+        let (text, CardSize { line, row, .. }) = (scene.typography(), self.size);
+        let (left, right) = (self.card(2, 0.0).right() + 4.0, self.card(1, 0.0).x - 4.0);
+        let bottom = self.cards_bottom;
+        let lines = |bottom: f32, count: f32| {
+            Rect::new(left, bottom - count * line, right - left, count * line)
+        };
+        let (verdict, note) = match footer.h > 0.0 {
+            true => (lines(bottom, 2.0), footer),
+            false => {
+                (lines(bottom - 2.0 * line, 1.0), lines(bottom, 2.0).centered(165.0, 2.0 * line))
+            }
+        };
+        let size = row / 3.0;
+        let at = Point::new(verdict.center().x, verdict.y - size - 5.0);
+        scene.mark(at, Shape::Cross, size, Style::stroke(Color::Red, 3.0));
+        // The protocol that gives up liveness has all three corners in a run that happens to end.
+        let waiting = CORNERS.iter().position(|it| *it == Assumption::Liveness);
+        let finding = &self.run(waiting.unwrap_or_default()).finding;
+        let style = text.label.bold().color(Color::Red);
+        let rect = match (&finding.safety, finding.progress) {
+            (Safety::Holds, Progress::Decided(_)) if MIDDLE.renamed(scene).is_none() => {
+                let wordings = [tr!("all three: not guaranteed"), tr!("not guaranteed")];
+                scene.fit_text(verdict, &wordings, style)
+            }
+            _ => draw_label(scene, verdict, (&MIDDLE, &[tr!("impossible")]), style),
+        };
+        match self.outside_model() {
+            Some(fault) => scene.fit_text(note, &[fault], text.label),
+            None if footer.h > 0.0 => {
+                let whole = tr!("Impossible if deterministic and crash-tolerant");
+                draw_wordings(scene, note, (&CONDITIONS, &[whole]), text.note)
+            }
+            None => draw_label(scene, note, (&CONDITIONS, &[]), text.note),
+        };
+        let rect = rect.union(Rect::around(at, size, size));
+        let all = KeptCorners::ALL;
+        let hit = match Witness::of(self.picture.params) {
+            Witness::Impossible => {
+                Hit::pointer_only(TriangleTarget::Claim, tr!("impossible"), rect)
+            }
+            _ => Hit::new(TriangleTarget::Position(all.0), all.label(), rect),
+        };
+        scene.add_hit(hit.symbol("impossible"));
+    }
+
+    /// Names the faults of a stalled run on an edge, if the theorem does not cover them.
+    fn outside_model(&self) -> Option<&'static str> {
+        let is_stalled = |run: &&EdgeRun| {
+            let progress = run.finding.progress;
+            run.is_outside_model && matches!(progress, Progress::Stalled | Progress::NoMajority)
+        };
+        let run = (0..CORNERS.len()).map(|corner| self.run(corner)).find(is_stalled)?;
+        Some(match run.losses {
+            0 => tr!("These crashes are outside FLP's model"),
+            _ => tr!("Message loss is outside FLP's model"),
+        })
+    }
+
+    /// Draws the card of a run that keeps all three corners, because it gives up another assumption.
+    fn draw_escape(&self, scene: &mut Scene, area: Rect) {
+        let (text, rect) = (scene.typography(), area.centered(640.0, area.h));
+        let title = match GivenUp::of(self.picture.params) {
+            GivenUp::Determinism => tr!("Toss coins"),
+            _ => tr!("Assume no crash"),
+        };
+        let verdict = match self.picture.report().voids_guarantees() {
+            true => [tr!("No guarantee with these faults"), tr!("No guarantee")],
+            false => [tr!("all three: possible"), tr!("possible")],
+        };
+        card::draw_outline(scene, rect, true);
+        scene.add_hit(Hit::pointer_only(TriangleTarget::Claim, title, rect).symbol("possible"));
+        let [words, stage, outcome] =
+            rect.inset(5.0, 4.0).columns([Share(1.15), Share(1.1), Share(0.9)], 2.0);
+        let (name, note) = words.centered(words.w, 2.0 * self.size.line).split_top(self.size.line);
+        scene.fit_text(name, &[title], text.label.bold());
+        scene.fit_text(note, &verdict, text.label);
+        let (air, row) = stage.split_top(stage.h - self.size.row);
+        let seats = Seats { row, air, count: self.own.processes.len() };
+        card::draw_playing(scene, self.picture, &self.own, (seats, outcome));
     }
 }
