@@ -157,10 +157,12 @@ impl Outcome for RunOutcome<'_> {
             Finding::Disagreement => {
                 let sentence = self.report.describe_outcomes(now);
                 return Headline::new(Tone::Violated, tr!("Processes disagree"), sentence)
+                    .termed(tr!("Safety fails"))
                     .explained_by("agreement");
             }
             Finding::Invalid(it) => {
-                return Headline::of(it, tr!("Invalid decision"), &it.explanation);
+                return Headline::of(it, tr!("Invalid decision"), &it.explanation)
+                    .termed(tr!("Safety fails"));
             }
             Finding::Moment { wait, valency } => return describe_moment(*wait, *valency),
             Finding::Decided { step, value } => {
@@ -181,6 +183,7 @@ impl Outcome for RunOutcome<'_> {
             Finding::Blocked => {
                 let sentence = tr!("After {deliveries}, the running processes wait forever.");
                 Headline::new(Tone::Violated, tr!("Blocked"), sentence)
+                    .plainly(tr!("They wait forever"))
             }
             Finding::Settled(value) => {
                 let sentence = match value {
@@ -188,7 +191,11 @@ impl Outcome for RunOutcome<'_> {
                     Some(_) => tr!("After {deliveries}, only 1 can be decided."),
                     None => tr!("After {deliveries}, no decision is possible."),
                 };
-                Headline::new(tone, tr!("Not decided yet"), sentence)
+                let headline = Headline::new(tone, tr!("Not decided yet"), sentence);
+                match value {
+                    Some(value) => headline.termed(tr!("{value}-valent state")),
+                    None => headline,
+                }
             }
             Finding::Bivalent(_) => {
                 let open = tr!("After {deliveries}, both decisions are possible.");
@@ -198,6 +205,7 @@ impl Outcome for RunOutcome<'_> {
                     ""
                 };
                 Headline::new(tone, tr!("Still bivalent"), sentences(&open, endless))
+                    .plainly(tr!("Either value can win"))
             }
         };
         headline.explained_by("decided")

@@ -124,7 +124,11 @@ impl Outcome for VotingOutcome<'_> {
                 )
             }
         };
-        Headline::new(tone, title, sentence).explained_by("decided")
+        let term = match self.finding {
+            Finding::Bivalent => tr!("Bivalent state").to_owned(),
+            Finding::Settled(value) | Finding::Decided(value) => tr!("{value}-valent state"),
+        };
+        Headline::new(tone, title, sentence).termed(term).explained_by("decided")
     }
 
     fn moment(&self) -> Option<Time> {
@@ -154,8 +158,8 @@ impl Outcome for VotingOutcome<'_> {
     fn caption(&self) -> String {
         match self.finding {
             Finding::Bivalent if self.run.is_endless() => tr!(
-                "Four voters must agree on 0 or 1, and each adopts the majority of its first three \
-                 votes. An adversary picks the late votes, and restores the tie in every round."
+                "While four voters are tied, either value can win: their state is bivalent. Each side \
+                 branch would settle the outcome, but the adversary always steers back to the tie."
             )
             .to_owned(),
             Finding::Bivalent => self.headline().sentence,

@@ -48,6 +48,7 @@ fn the_opening_picture_has_the_object_of_the_invitation_at_every_width() {
         let mut figure = open(&opening.link);
         finish(&mut figure);
         figure.seek(opening.at);
+        figure.offer_other_panes(true);
         for size in SIZES {
             if object(&draw(&mut figure, 0, size), target).is_none() {
                 problems.push(format!("{} at {size:?} has no {target}", entry.id));
