@@ -123,8 +123,25 @@ fn each_edge_of_the_triangle_edits_the_rule_and_the_other_choices_name_their_pro
     ] {
         let mut figure = after_change("flp-triangle", "give", give);
         assert_eq!((title(&figure).as_str(), amount(&figure, "crashes")), (result, 0.0), "{give}");
+        figure.set_panes("stage").expect("a pane");
         let drawn = texts(&draw(&mut figure, 0, DESKTOP));
         assert!(drawn.iter().any(|it| it == heading), "{drawn:?}");
+    }
+}
+
+#[test]
+fn the_two_pages_open_with_different_captions() {
+    let [tree, triangle] = ["bivalence", "flp-triangle"].map(lessons::of);
+    assert_ne!(tree.first_example().caption, triangle.first_example().caption);
+}
+
+#[test]
+fn a_step_of_the_proof_marks_its_claims_as_suppositions() {
+    for step in ["starts", "orders"] {
+        let drawn = texts(&draw(&mut voters(&format!("proof={step}")), 0, DESKTOP));
+        let mut claims = drawn.iter().filter(|it| it.contains("forces"));
+        assert!(claims.all(|it| it.starts_with("supposedly") || it.ends_with('?')), "{drawn:?}");
+        assert!(drawn.iter().any(|it| it == "decide 0: contradiction"), "{drawn:?}");
     }
 }
 
@@ -145,7 +162,7 @@ fn a_round_shows_a_decision_only_once_the_run_has_it() {
     for seed in sampling::seeds(40) {
         let link =
             format!("flp-triangle?voters=on&len=206ms&loss=10%&crashes={}&seed={seed}", seed % 2);
-        let mut figure = run(&link);
+        let mut figure = run(&format!("{link}&panes=stage,summary"));
         for at in (0..206).step_by(3).map(Time::ms) {
             figure.seek(at);
             let has_decided = figure.report().verdicts[0].status == figure::VerdictStatus::Holds;

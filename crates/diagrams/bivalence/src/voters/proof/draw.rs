@@ -28,8 +28,11 @@ impl Proof {
     pub fn draw(&self, scene: &mut Scene) {
         let height = if self.step == Step::Moments { 290.0 } else { SIZE_MAX.1 };
         let area = scene.bounds().inset(6.0, 4.0).centered(SIZE_MAX.0, height);
-        let top_height =
-            if self.step == Step::Starts { 2.0 * LINE + ROW } else { 2.0 * LINE + ROW + 4.0 };
+        let top_height = if self.step == Step::Starts {
+            2.0 * LINE + ROW + 10.0
+        } else {
+            2.0 * LINE + ROW + 4.0
+        };
         let rest = if self.step == Step::Moments { Fixed(0.0) } else { Share(1.0) };
         let heard_height = if self.step == Step::Moments { 0.0 } else { 2.0 * LINE + ROW };
         let [top, fork, states, names, silence, heard] = area.rows(
@@ -141,7 +144,7 @@ impl Proof {
             PIVOT.to_string(),
             TEXT.bold(),
         );
-        let claim = tr!("Claim: only {value} can win", value = bit(run as u8));
+        let claim = tr!("supposedly forces {value}", value = bit(run as u8));
         scene.fit_text(below, &[&claim], TEXT);
     }
 
@@ -164,7 +167,7 @@ impl Proof {
         let (text, style) = match usize::from(value) == run {
             true => (tr!("and later decide {value}", value = bit(value)), TEXT.bold()),
             false => (
-                tr!("decide {value}: claim false", value = bit(value)),
+                tr!("decide {value}: contradiction", value = bit(value)),
                 TEXT.bold().color(Color::Red),
             ),
         };
@@ -172,14 +175,18 @@ impl Proof {
     }
 }
 
-/// Draws the five starts. Returns the tails of the arrows from the two that are compared.
+/// Draws the five starts, each below the value that it is supposed to force. Returns the tails of the
+/// arrows from the two that are compared.
 fn draw_starts(scene: &mut Scene, area: Rect) -> [Point; 2] {
-    let (title, area) = area.split_top(LINE);
-    scene.fit_text(title, &[tr!("Five starts: neighbours differ in one voter")], TEXT);
+    let [title, _, forced, area] =
+        area.rows([Fixed(LINE), Share(1.0), Fixed(LINE), Fixed(ROW + 2.0)], 0.0);
+    scene.fit_text(title, &[tr!("Suppose, wrongly, that no start is bivalent")], TEXT.bold());
     let radius = Row::radius_max(area.w / STARTS.len() as f32 - 6.0, VOTERS).min(RADIUS);
     let cell = |index| area.column(index, STARTS.len(), 0.0);
     for (index, votes) in STARTS.into_iter().enumerate() {
         let (state, center) = (State::new(votes.map(Some)), cell(index).center());
+        let claim = tr!("forces {value}?", value = bit(u8::from(index > COMPARED)));
+        scene.fit_text(forced.column(index, STARTS.len(), 0.0), &[&claim], TEXT.muted());
         let outline =
             if [COMPARED, COMPARED + 1].contains(&index) { Color::Ink } else { Color::Gray };
         if radius >= glyph::DIGIT_RADIUS_MIN {
