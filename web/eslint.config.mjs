@@ -1,7 +1,7 @@
 import messages from "./eslint-messages.mjs";
 
-// A figure, its playback and its loop own their state. The type checker cannot enforce that for untyped parameters.
-const OWNER = "/^(figure|playback|loop)$/";
+// A figure, its playback, its loop and its guide own their state. The type checker cannot enforce that for untyped parameters.
+const OWNER = "/^(figure|playback|loop|guide)$/";
 const isOwner = (path) => `:matches([${path}.name=${OWNER}], [${path}.property.name=${OWNER}])`;
 const FOREIGN_ASSIGNMENT = {
   selector: [
@@ -9,7 +9,7 @@ const FOREIGN_ASSIGNMENT = {
     `:matches(UpdateExpression, UnaryExpression[operator=delete])${isOwner("argument.object")}`,
     `CallExpression[callee.object.name=Object][callee.property.name=assign]${isOwner("arguments.0")}`,
   ].join(", "),
-  message: "Call a method instead of assigning a field of a figure, its playback or its loop.",
+  message: "Call a method instead of assigning a field of a figure, its playback, its loop or its guide.",
 };
 
 const LINK_AS_TEXT = {

@@ -60,7 +60,7 @@ fn a_formula_is_shown_in_the_page_and_is_text_in_events_and_links() {
         wait_for_formulas(&browser, "mfrac n2, sup 5, sub 1, sup n");
         let answer = "await new Promise(async (done) => { \
             figure.addEventListener('answer', ({ detail }) => done(detail)); \
-            (await figure.start()).guide.answers.firstChild.click() })";
+            (await figure.start()).guide.caption.answers.firstChild.click() })";
         let expected =
             json!({ "step": 1, "question": "How large is Q_1?", "answer": "2n", "correct": false });
         assert_eq!(eval_on_figure(&browser, answer), expected);

@@ -86,7 +86,7 @@ fn reset_restores_both_runs_of_a_pair() {
 fn a_step_is_no_change_and_reset_returns_to_it() {
     let steps = [
         (
-            "figure.steps ? prose.lastChild.click() : figure.figure.guide.steps.next()",
+            "figure.steps ? prose.lastChild.click() : figure.figure.guide.next()",
             "seconds(figure) === 2",
         ),
         ("0", "figure.link().includes('n=3') && !dimmed()"),

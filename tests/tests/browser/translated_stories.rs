@@ -94,9 +94,9 @@ impl Reader {
             wait_for_time("0.440");
             for (button, time) in [
                 ("transport.el.querySelector('.play')", "0.450"),
-                ("guide.skip", "0.560"),
-                ("guide.forward", "0.900"),
-                ("guide.forward", "0.440"),
+                ("guide.caption.skip", "0.560"),
+                ("guide.caption.forward", "0.900"),
+                ("guide.caption.forward", "0.440"),
             ] {
                 eval_on_figure(self, &format!("figure.figure.{button}.click()"));
                 wait_for_time(time);

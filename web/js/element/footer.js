@@ -45,7 +45,7 @@ export function makeFooter(figure, reset, toggleControls) {
   corner.append(page);
   /** @param {boolean} moment */
   const update = (moment) => {
-    const storyFragment = figure.guide.steps?.storyFragment ?? "";
+    const storyFragment = figure.guide.storyFragment;
     // Without the key `v`, the link of a story in another language would show only that story.
     const storyLink = new Link(figure.entry.id).with({ v: figure.guide.story?.language ? 2 : null });
     const { showsSequence, panes, tabs, view } = figure.stage;

@@ -150,7 +150,7 @@ export class Reset {
     const { controls, guide } = figure;
     for (const row of controls.rows) controls.showIssue(row, null);
     figure.notice.showLimit(null);
-    if (guide.story) guide.steps?.goTo(guide.index);
+    if (guide.story) guide.goTo(guide.index);
     else this.#reopen();
     this.#update();
   }

@@ -158,7 +158,7 @@ export class Stage {
     this.look(view);
     if (this.isTimeless) this.figure.replay.skip();
     if (this.isTimeless) this.figure.pause();
-    this.figure.guide.describeView();
+    this.figure.guide.commentary.setSubject("view");
   }
 
   /** @param {number} view the index of the view to show */

@@ -1,12 +1,16 @@
-// The caption under the picture, and the state of the guide. guide-steps.js leads through the steps.
+// The guide of a figure: the reader's position among the steps of an example or of a story, and the moves between them.
 
+import { Caption } from "./caption.js";
 import { Commentary } from "./commentary.js";
-import { assign, button, content, h, isRepeatedClick, onFirstClick, show, text } from "./dom.js";
+import { storyKeys } from "./fragment.js";
+import { showMoment, showPanes } from "./guide-picture.js";
+import { addedPane, changedControls, followingStep, OPENING, panesOf, playStart, recognizedStep, stepAt } from "./guide-steps.js";
+import { linkedStep } from "./place.js";
 import { tr } from "../i18n.js";
 import { sentences } from "../sentences.js";
 
-/** The index of an example's opening moment. Its guided steps follow. */
-export const OPENING = 0;
+/** The longest time for which a step plays, in milliseconds. A step in a page's frame plays from its own start. */
+const STEP_DURATION = { plain: 3500, framed: 6000 };
 
 /** @import { Example, Step, Story } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
@@ -17,136 +21,427 @@ export const OPENING = 0;
  * @typedef {Example & { story?: Story, byline?: string, tag?: string }} Guided
  */
 
+/**
+ * - `shown`: the figure shows the run of the current step.
+ * - `changed`: the reader is still in the step, but has changed its run. Only a step in a page's frame allows that.
+ * - `paused`: the reader has left the step.
+ * @typedef {"shown" | "changed" | "paused"} Phase
+ */
+
+/** Other scripts call its methods, and never assign its fields. */
 export class Guide {
-  /** @type {Guided | null} the example that is open, or that was open before the reader changed the run */
-  example = null;
-  /** The index of the current step in `example.steps`. */
-  index = OPENING;
-  /** True while the figure shows the run of the current step. */
-  active = false;
-  /** True while the reader is in a step of a page's own guide, even after a change of its run. */
-  isFramed = false;
-  /** @type {import("./guide-frame.js").GuideFrame | null} the frame of that guide, which only a diagram's page has */
-  frame = null;
+  #figure;
+  /** @type {Guided | null} */
+  #example = null;
+  #index = OPENING;
+  /** @type {Phase} */
+  #phase = "paused";
   /** @type {string[]} the reader's predictions, by the index of their step; empty for a skipped question */
-  predictions = [];
-  /** @type {((el: HTMLElement) => void) | null} called after the caption has changed, unless it narrates */
-  onWords = null;
-  /** @type {import("./guide-steps.js").GuideSteps | null} null until there is an example or a story */
-  steps = null;
-  /** @type {Story | null} the story at the last call of `render`, which dispatches `story` on the figure if it differs */
+  #predictions = [];
+  /** @type {string[]} */
+  #changedControls = [];
+  #isScripted = false;
+  /** The story as it is written in a link, or "". */
+  #storyData = "";
+  /** @type {Story | null} the story at the last rendering, which dispatches `story` on the figure if it differs */
   #renderedStory = null;
   /** The caption for a run whose settings have changed the lesson, or "". */
   #explanation = "";
-  commentary = new Commentary();
   /** @type {string[]} the highlights of a step in a page's prose, until the reader changes the run or moves the playhead */
   #proseHighlight = [];
+  /** @type {import("./guide-frame.js").GuideFrame | null} the layout of the steps, which only a diagram's page has */
+  #frame = null;
+  /** @type {{ step: Step, time: number } | undefined} the time from which a framed step plays, once its run is computed */
+  #start;
+  commentary = new Commentary();
 
   /** @param {Figure} figure */
   constructor(figure) {
-    this.figure = figure;
-    this.words = h("p.serif", { role: "status" }, figure.caption);
-    this.outcome = h("p.outcome", { role: "status", hidden: true });
-    this.byline = h("p.byline", { hidden: true });
-    this.asked = h("b", { hidden: true });
-    this.answers = h("div.answers", { role: "group", hidden: true });
-    this.count = h("small");
-    this.back = button(tr("Back", {}, "step"), () => this.steps?.goTo(this.index - 1));
-    this.forward = button(tr("Next", {}, "step"), () => this.steps?.next(), null, "button.go");
-    this.skip = button(
-      tr("Show me"),
-      onFirstClick(() => this.steps?.predict("")),
-    );
-    /** The button beside the playback bar that starts or resumes a diagram's guide, and continues it on a page. */
-    this.starter = button(this.startLabel, (event) => this.#continue(event), null, "button.go.guide-me.reserved");
-    for (const el of [this.back, this.skip, this.forward]) el.hidden = true;
-    this.el = h(
-      "div.caption",
-      { role: "group", "aria-label": tr("Guide", {}, "noun") },
-      h("div.words", {}, this.byline, this.outcome, this.words, " ", this.asked),
-      this.answers,
-      h("div.steps", {}, this.back, this.count, this.skip, this.forward),
-    );
+    this.#figure = figure;
+    this.caption = new Caption(figure, this);
+    this.el = this.caption.el;
+    this.starter = this.caption.starter;
+    figure.addEventListener("report", () => this.#followRun() && this.#render());
   }
 
-  /** True once an author's step is shown, which the diagram's own examples must not replace. */
-  get isScripted() {
-    return Boolean(this.steps?.isScripted);
+  /** The example that is open, or that was open before the reader changed the run. */
+  get example() {
+    return this.#example;
   }
 
-  /** @returns {Story | null} the author's story that is shown, with the links of its steps resolved */
-  get story() {
-    return this.example?.story ?? null;
+  /** The index of the current step in `example.steps`. */
+  get index() {
+    return this.#index;
   }
 
-  /** The number of the story's current step, from 1. */
-  get storyStep() {
-    return Math.max(this.index, OPENING + 1);
+  /** @returns {Step[]} */
+  get #steps() {
+    return this.#example?.steps ?? [];
+  }
+
+  /** True while the figure shows the run of the current step. */
+  get active() {
+    return this.#phase === "shown";
   }
 
   /** @returns {Step | undefined} the current step, unless the reader has left its run */
   get step() {
-    return this.active ? this.example?.steps[this.index] : undefined;
+    return this.active ? this.#steps[this.#index] : undefined;
   }
 
   /** True if the reader is past the opening, so that playback pauses at each step. */
   get guiding() {
-    return this.active && this.index > OPENING;
+    return this.active && this.#index > OPENING;
   }
 
-  /** The text of the button that starts the guide of the open example, or else of the first example. */
-  get startLabel() {
-    const { page, examples } = this.figure;
-    const count = ([this.example, examples[0]].find((it) => it?.steps[OPENING + 1])?.steps.length ?? 1) - 1;
-    return page ? tr(["Explain it in {count} step", "Explain it in {count} steps"], { count }) : tr("Guide me");
+  /** True while the reader is in a step that has a page's frame, even after a change of its run. */
+  get isFramed() {
+    return this.#phase !== "paused" && this.#hasFrame(this.#index);
+  }
+
+  /** @param {number} index a step of the open example */
+  #hasFrame(index) {
+    return Boolean(this.#frame) && !this.story && index > OPENING;
+  }
+
+  /** True once an author's step is shown, which the diagram's own examples must not replace. */
+  get isScripted() {
+    return this.#isScripted;
+  }
+
+  /** @returns {Story | null} the author's story that is shown, with the links of its steps resolved */
+  get story() {
+    return this.#example?.story ?? null;
+  }
+
+  /** The number of the story's current step, from 1. */
+  get storyStep() {
+    return Math.max(this.#index, OPENING + 1);
+  }
+
+  /** The fragment that opens the shown story at its current step on the diagram's page, or "". */
+  get storyFragment() {
+    return this.story && this.#storyData ? `#${storyKeys({ data: this.#storyData, step: this.storyStep })}` : "";
+  }
+
+  /** The panes of the open example's opening, in link syntax. */
+  get openingPanes() {
+    return panesOf(this.#steps[OPENING]);
+  }
+
+  /** @returns {readonly string[]} the controls that the guide changed on its way to the current step, as highlights */
+  get changedControls() {
+    return this.#changedControls;
+  }
+
+  /** @returns {readonly string[]} */
+  get predictions() {
+    return this.#predictions;
+  }
+
+  /** True if the current step has a question that is still to be answered. */
+  get isAsking() {
+    return Boolean(this.step?.question) && this.#predictions[this.#index] == null;
   }
 
   /** True if the caption tells the result, or if a guided step leaves no room for a second sentence. */
   get tellsResult() {
-    return this.guiding || this.commentary.tellsResult(this.figure, Boolean(this.step), Boolean(this.#explanation));
+    return this.guiding || this.commentary.tellsResult(this.#figure, Boolean(this.step), Boolean(this.#explanation));
   }
 
   /** The time after which the playback bar must show no event, because a question is still to be answered. */
   get horizon() {
-    const { index, predictions } = this;
-    const isOpen = this.example?.steps.some(({ question }, at) => question && at >= index && predictions[at] == null);
+    const isOpen = this.#steps.some(({ question }, at) => question && at >= this.#index && this.#predictions[at] == null);
     return (this.guiding && isOpen ? this.step?.at : null) ?? Infinity;
   }
 
   /** True if playback is paused at a step. */
   get waits() {
-    return this.guiding && !this.figure.playing && this.figure.moment >= (this.step?.at ?? 0);
+    return this.guiding && !this.#figure.playing && this.#figure.moment >= (this.step?.at ?? 0);
   }
 
-  /** @param {MouseEvent} click a click on the main button. A double click must not skip the question that its first half has opened. */
-  #continue(click) {
-    if (!isRepeatedClick(click) || this.answers.hidden) this.steps?.next();
+  /** @returns {[number, number] | null} the part of the run that a framed step plays */
+  get span() {
+    const { step } = this;
+    if (!step || !this.isFramed) return null;
+    return [this.#figure.loop.isRunPending ? Math.min(step.from ?? 0, step.at) : this.#startOf(step), step.at];
   }
 
-  /** @param {Guide["frame"]} frame */
+  /** True if Play repeats what the reader has just seen in a framed step. */
+  get offersReplay() {
+    const { playing, moment, replay } = this.#figure;
+    if (!this.isFramed || playing || replay.isDue) return false;
+    return this.step ? moment >= this.step.at : replay.isOffered;
+  }
+
+  /** @returns {Step | undefined} the next step, if playback of the current run leads into it */
+  get #following() {
+    return this.guiding && !this.isFramed ? followingStep(this.#steps, this.#index) : undefined;
+  }
+
+  /** @param {import("./guide-frame.js").GuideFrame} frame */
   setFrame(frame) {
-    this.frame = frame;
+    this.#frame = frame;
   }
 
-  /** Shows the example that the figure's link belongs to, if there is one. */
+  // Opening an example or a story
+
+  /**
+   * Shows the task, the step or the example that the figure's link belongs to, if there is one. The figure calls this
+   * method when it has opened a link, and when the examples have arrived.
+   */
   recognize() {
-    if (this.steps) return this.steps.recognize();
-    this.commentary.restore(this.figure);
-    this.render();
+    const figure = this.#figure;
+    const { opened, notes, examples } = figure;
+    [this.#phase, this.#predictions] = ["paused", []];
+    notes?.tasks?.leave();
+    const isTask = notes?.tasks?.resume(opened.get("task"));
+    const place = this.#frame && linkedStep(examples, opened.get("guide"));
+    this.commentary.restore(figure);
+    if (isTask) this.#render();
+    else if (place) this.#resumeStep(place);
+    else this.#recognizeExample();
+    // The link's tab takes precedence over that of a highlight.
+    if (opened.has("tab")) figure.stage.panes.reveal([]);
   }
+
+  /** @param {{ example: Example, index: number }} place a framed step, whose run the reader may have changed */
+  #resumeStep({ example, index }) {
+    const figure = this.#figure;
+    const { link, at } = example.steps[index];
+    [this.#example, this.#index, this.#phase] = [example, index, "changed"];
+    if (link === figure.plain && (figure.playback.isDefaultMoment || figure.opening.inheritsMoment)) this.goTo(index);
+    const origin = new figure.Player(link);
+    figure.controls.setOrigin(at, origin);
+    origin.free();
+    const tab = figure.opened.get("tab") ?? addedPane(example.steps, index);
+    if (tab) figure.stage.panes.open(tab);
+    this.#followRun();
+    this.#findChangedControls();
+    this.#render();
+  }
+
+  #recognizeExample() {
+    const { playback, touched } = this.#figure;
+    const { example, index, match } = recognizedStep(this.#figure, Boolean(this.#frame));
+    [this.#example, this.#index, this.#phase] = [example, index, match === "step" ? "shown" : "paused"];
+    this.#findChangedControls();
+    if (match === "step" && index === OPENING && !touched) playback.startPreview();
+    if (match === "run" && playback.isDefaultMoment) this.goTo(OPENING, true);
+    else this.#render();
+  }
+
+  /** @param {Example} example @param {number} index the step to show */
+  openStep(example, index) {
+    this.#example = example;
+    this.goTo(index);
+  }
+
+  /**
+   * Starts an author's story.
+   * @param {Story} story
+   * @param {{ byline: string, tag: string, data: Promise<string>, step: number }} options `data` is the story as it is
+   *   written in a link, and `step` is the number of the step to show
+   */
+  startStory(story, { byline, tag, data, step }) {
+    this.#figure.notes?.tasks?.leave();
+    if (this.isFramed) this.#figure.stage.panes.open("");
+    [this.#isScripted, this.#predictions] = [true, []];
+    // The guide's first entry is an opening moment, which a story skips.
+    this.#example = { id: "", title: story.title, steps: [story.steps[0], ...story.steps], story, byline, tag };
+    this.goTo(step);
+    data.then((ready) => {
+      this.#storyData = ready;
+      this.#figure.notify("storylink");
+    });
+  }
+
+  /**
+   * Shows the moment of an author's step that has no caption in the guide.
+   * @param {string} link
+   * @param {number} at
+   */
+  showScriptedMoment(link, at) {
+    this.#isScripted = true;
+    this.suspend();
+    showMoment(this.#figure, link, at);
+  }
+
+  // Moving between the steps
+
+  /**
+   * Shows a step at once. A framed step then plays.
+   * @param {number} index
+   * @param {boolean} [keepView] true to stay in the current view, unless the step is framed
+   */
+  goTo(index, keepView = false) {
+    const figure = this.#figure;
+    const step = this.#steps[index];
+    if (!step) return;
+    const [wasFramed, isFramed] = [this.isFramed, this.#hasFrame(index)];
+    if (isFramed) this.#frame?.fadeTo(step);
+    // Opening another run ends the current step.
+    this.#phase = wasFramed && isFramed ? "changed" : "paused";
+    showMoment(figure, step.link, step.at);
+    if (isFramed || !keepView) figure.stage.lookAt(step.view);
+    // Where the panes have tabs, a framed step shows the pane that it adds.
+    const added = isFramed ? addedPane(this.#steps, index) : undefined;
+    if (added || wasFramed !== isFramed) figure.stage.panes.open(added ?? "");
+    if (index === OPENING) figure.playback.startPreview();
+    this.#enter(index);
+    if (!isFramed) return;
+    if (!figure.still) this.replay();
+    this.#frame?.scrollIntoView();
+  }
+
+  /** @param {number} index the step that the figure has reached */
+  #enter(index) {
+    if (index < this.#index) this.#predictions.length = index;
+    [this.#index, this.#phase] = [index, "shown"];
+    this.#findChangedControls();
+    this.#figure.notes?.tasks?.leave();
+    this.commentary.setSubject("run");
+    this.caption.releaseHeight();
+    this.#render();
+  }
+
+  #findChangedControls() {
+    this.#changedControls = this.active && !this.story ? changedControls(this.#figure, this.#steps, this.#index) : [];
+  }
+
+  /** Does what the main button says: starts, resumes, continues or ends the guide. */
+  next() {
+    const figure = this.#figure;
+    const [index, following] = [this.#index + 1, this.#following];
+    if (this.isFramed && this.isAsking) return this.predict("");
+    if (this.isFramed) return this.#steps[index] ? this.goTo(index) : figure.notes?.tasks?.startNext();
+    if (this.#index > OPENING && !this.active) return this.goTo(this.#index);
+    if (this.#index === OPENING || !this.#steps[index]) return this.#startSteps();
+    if (following && !figure.still && !figure.playing) this.#playInto(index);
+    else this.goTo(index);
+  }
+
+  /** Starts the steps of the open example, or else of the diagram's first example. */
+  #startSteps() {
+    const [figure, first] = [this.#figure, OPENING + 1];
+    if (!this.#steps[first]) this.#example = figure.examples[0] ?? null;
+    // A story opens on its first step, which must therefore be a still picture.
+    if (!this.#steps[first] || this.story || this.#frame || figure.still) return this.goTo(first);
+    this.#phase = "paused";
+    showMoment(figure, this.#steps[first].link, 0);
+    this.#playInto(first);
+  }
+
+  /** @param {number} index a step whose sentence appears while the present run plays up to its moment */
+  #playInto(index) {
+    const { stage, playback, loop } = this.#figure;
+    const { view, at } = this.#steps[index];
+    stage.lookAt(view);
+    if (stage.isTimeless || playback.moment >= at) return this.goTo(index);
+    playback.play();
+    playback.pauseAt(at, STEP_DURATION.plain);
+    loop.followPlayback();
+    this.#enter(index);
+  }
+
+  /** Plays a framed step's event again, or the events that lead to the result of its changed run. */
+  replay() {
+    const { replay, stage, playback } = this.#figure;
+    const { step } = this;
+    if (!this.isFramed || stage.isTimeless) return;
+    if (!step) return replay.playToResult();
+    playback.seek(step.at);
+    replay.playFrom(() => this.#startOf(step), STEP_DURATION.framed);
+  }
+
+  /** @param {Step} step the current step, whose run is computed */
+  #startOf(step) {
+    if (this.#start?.step !== step) this.#start = { step, time: playStart(this.#figure, this.#steps, this.#index) };
+    return this.#start.time;
+  }
+
+  /** @param {string} answer the reader's prediction; empty to see the answer without predicting */
+  predict(answer) {
+    const [step, question] = [this.#index, this.step?.question];
+    this.#predictions[step] = answer;
+    this.#render();
+    this.caption.focusMainButton();
+    if (this.#steps[step + 1]) this.next();
+    if (question && answer) this.#figure.emit("answer", { step, question: question.text, answer, correct: answer === question.correct });
+  }
+
+  /** Returns from a framed step to the example's opening. */
+  leave() {
+    this.#frame?.fadeTo();
+    this.goTo(OPENING);
+    this.caption.focusMainButton();
+  }
+
+  /** Pauses the guide, because the reader has changed the run or asked for something else. */
+  suspend() {
+    if (this.isFramed || (this.guiding && !this.story)) showPanes(this.#figure, this.openingPanes);
+    [this.#phase, this.#proseHighlight] = ["paused", []];
+    this.stopNarrating();
+  }
+
+  /** Shows the example's opening again, if the controls of a page have returned to its run. */
+  resumeOpening() {
+    const { page, playing, plain } = this.#figure;
+    const isRestored = this.#index === OPENING && this.#steps[OPENING]?.link === plain;
+    if (page && isRestored && !playing && !this.story) this.goTo(OPENING, true);
+  }
+
+  /** Forgets the open example, so that the caption describes only the run on the screen. */
+  close() {
+    this.suspend();
+    [this.#example, this.#index] = [null, OPENING];
+    this.#render();
+  }
+
+  // Following the run and the playhead
+
+  /** Follows the reader's change of the run. A framed step stays, and any other pauses. */
+  followChange() {
+    if (!this.isFramed) return this.suspend();
+    this.#followRun();
+    this.stopNarrating();
+  }
+
+  /** Lets a framed step's caption apply only to its own run, up to its moment. Returns true if the caption must change. */
+  #followRun() {
+    if (!this.isFramed) return false;
+    const [before, { link, at }] = [this.#phase, this.#steps[this.#index]];
+    this.#phase = this.#figure.plain === link && this.#figure.moment <= at ? "shown" : "changed";
+    return this.#phase !== before;
+  }
+
+  /** @param {number} now the time of the playhead. Returns the time at which playback must pause, or null if it may go on. */
+  stopAfter(now) {
+    return (this.guiding ? [this.step?.at, this.#following?.at].find((at) => at != null && at > now) : null) ?? null;
+  }
+
+  /** @param {number} now the time of a playhead that is played or dragged, with which the caption keeps in step */
+  followPlayhead(now) {
+    const index = this.guiding && !this.isFramed ? stepAt(this.#steps, this.#index, now) : this.#index;
+    if (index === this.#index) return;
+    this.#figure.stage.lookAt(this.#steps[index].view);
+    this.#enter(index);
+  }
+
+  // The caption outside the steps
 
   /** @param {string} explanation the sentences that replace the usage hint, or "" */
   explain(explanation) {
     this.#explanation = explanation;
-    if (!this.step) this.render();
+    if (!this.step) this.#render();
   }
 
   /** @param {string} sentence the narration at the playhead, which is shown while no step is */
   narrate(sentence) {
-    const { figure } = this;
+    const figure = this.#figure;
     if (!this.commentary.follow(figure, sentence) || this.guiding) return;
-    this.keepHeight();
-    this.render();
+    this.caption.keepHeight();
+    this.#render();
     // An embedded figure may hide its caption.
     if (this.commentary.isNarrating && !figure.page && !figure.cycle && !this.el.offsetParent) figure.voice.narrate(sentence);
   }
@@ -157,81 +452,10 @@ export class Guide {
     this.commentary.setSubject("moment");
   }
 
-  /** Keeps a narrating caption from shrinking, so that the controls below it stay in place. */
-  keepHeight() {
-    if (this.commentary.isNarrating && !this.guiding) this.el.style.minHeight ||= `${this.el.offsetHeight}px`;
-  }
-
-  /** Makes the caption describe the whole run again, after a replay. */
+  /** Makes the caption describe the whole run again. */
   stopNarrating() {
     this.commentary.setSubject("run");
-    this.render();
-  }
-
-  /** Makes the caption describe the view whose tab the reader has opened. */
-  describeView() {
-    this.commentary.setSubject("view");
-  }
-
-  /** Follows the reader's change of the run. A page's guide stays in its step, and any other guide pauses. */
-  followChange() {
-    if (!this.isFramed) return this.suspend();
-    this.frame?.follow();
-    this.stopNarrating();
-  }
-
-  /** Pauses the guide, because the reader has changed the run or asked for something else. */
-  suspend() {
-    if (this.isFramed || (this.guiding && !this.story)) this.steps?.restorePanes();
-    this.active = this.isFramed = false;
-    this.#proseHighlight = [];
-    this.commentary.setSubject("run");
-    this.render();
-  }
-
-  /** Shows the example's opening again, if the controls of a page have returned to its run. */
-  resumeOpening() {
-    const { page, playing, plain } = this.figure;
-    const isRestored = this.index === OPENING && this.example?.steps[OPENING].link === plain;
-    if (page && isRestored && !playing && !this.story) this.steps?.goTo(OPENING, true);
-  }
-
-  /** Forgets the open example, so that the caption describes only the run on the screen. */
-  close() {
-    this.suspend();
-    this.example = null;
-    this.index = OPENING;
-    this.render();
-  }
-
-  /** Updates the caption, the buttons and the highlights. */
-  render() {
-    // A caption that changes its height under a pressed pointer would move the click's target.
-    this.figure.controls.free(() => {
-      this.figure.useLanguage();
-      const focused = this.el.matches(":focus-within") || this.starter.matches(":focus");
-      if (this.step) this.steps?.renderStep(this.step);
-      else this.renderIdle();
-      this.frame?.render();
-      for (const el of [this.words, this.asked, this.answers]) assign(el, "lang", this.steps?.captionTag ?? this.figure.root.lang);
-      this.figure.root.classList.toggle("guiding", this.guiding || this.isFramed);
-      this.figure.root.classList.toggle("asking", !this.answers.hidden);
-      const heading = this.example?.byline ?? "";
-      text(this.byline, heading);
-      show(this.byline, Boolean(heading));
-      if (focused && !this.el.querySelector(":focus:not([hidden],[hidden] *)"))
-        [this.starter, this.answers.hidden ? this.forward : this.answers.firstChild]
-          .find((el) => !el.hidden)
-          ?.focus({ preventScroll: true });
-      if (this.guiding || !this.commentary.isNarrating) this.onWords?.(this.el);
-    });
-    if (this.story !== this.#renderedStory) {
-      this.#renderedStory = this.story;
-      this.figure.notify("story");
-    }
-    this.figure.transport.moments.conceal(this.horizon);
-    this.#showHighlights();
-    this.figure.notes?.showOpen(this.active ? this.example : null);
+    this.#render();
   }
 
   /** @param {string[]} items the items to highlight while the guide shows no step of its own */
@@ -241,41 +465,27 @@ export class Guide {
   }
 
   #showHighlights() {
-    const items = this.step ? [...this.step.highlight, ...(this.steps?.changed ?? [])] : this.#proseHighlight;
-    this.figure.highlights.set(
-      "guide",
-      items.map((item) => (/^(result$|control:)/.test(item) ? item : `focus:${item}`)),
-    );
+    const items = this.step ? [...this.step.highlight, ...this.#changedControls] : this.#proseHighlight;
+    const targets = items.map((item) => (/^(result$|control:)/.test(item) ? item : `focus:${item}`));
+    this.#figure.highlights.set("guide", targets);
   }
 
-  renderIdle() {
-    const { examples, entry, caption } = this.figure;
-    const label = this.index > OPENING ? tr("Resume the guide") : this.startLabel;
-    const paused = this.index > OPENING && !this.isFramed ? sentences(tr("The guide is paused."), entry.hint) : "";
-    // The opening's caption is known before the examples have arrived.
-    const early = examples.length || this.figure.touched ? "" : caption;
-    const words = this.commentary.besides(early || this.#explanation || paused) || entry.hint;
-    this.fill({ words, label, pending: !examples.length && (Boolean(early) || !this.#explanation) });
-  }
-
-  /**
-   * Sets the texts, and hides the parts that have none. A `pending` button is invisible, but keeps its place.
-   * @param {{ words: string | Node, asked?: string | Node, count?: string, label?: string, pending?: boolean }} texts
-   */
-  fill({ words, asked = "", count = "", label = "", pending = false }) {
-    // A screen reader hears a playback that the reader has started, but not the sentences that a drag of the time slider passes.
-    const isUnrequested = this.figure.voice.isMuted || (this.figure.cycle?.repeats && this.figure.playing);
-    assign(this.words, "ariaLive", isUnrequested || this.figure.transport.range.matches(":active") ? "off" : "polite");
-    content(this.words, words);
-    content(this.asked, asked);
-    text(this.count, count);
-    // A story keeps its buttons in the caption, because an embedded story may have no playback bar.
-    const starts = this.isFramed || (!this.guiding && !this.story);
-    text(starts ? this.starter : this.forward, (this.isFramed && this.frame?.label) || label);
-    show(this.asked, Boolean(asked));
-    show(this.forward, Boolean(label) && !starts);
-    show(this.starter, starts);
-    this.starter.classList.toggle("reserved", pending);
-    for (const el of [this.back, this.answers, this.skip, this.outcome]) show(el, false);
+  /** Updates the caption, the frame and the highlights. */
+  #render() {
+    const figure = this.#figure;
+    // A caption that changes its height under a pressed pointer would move the click's target.
+    figure.controls.free(() => {
+      figure.useLanguage();
+      const isPaused = this.#index > OPENING && !this.isFramed;
+      const remark = this.#explanation || (isPaused ? sentences(tr("The guide is paused."), figure.entry.hint) : "");
+      this.caption.render(remark, Boolean(this.#explanation), () => this.#frame?.render());
+    });
+    if (this.story !== this.#renderedStory) {
+      this.#renderedStory = this.story;
+      figure.notify("story");
+    }
+    figure.transport.moments.conceal(this.horizon);
+    this.#showHighlights();
+    figure.notes?.showOpen(this.active ? this.#example : null);
   }
 }

@@ -106,7 +106,7 @@ function deed(figure, key, shift) {
     ".": () => figure.transport.jump(1),
   };
   if (key === "Escape" && figure.stage.drawing) return () => figure.stage.setDrawing(false);
-  if (key === "Escape") return figure.guide.isFramed && (() => figure.guide.frame.leave());
+  if (key === "Escape") return figure.guide.isFramed && (() => figure.guide.leave());
   if (key === "W") return figure.notes.why(figure.stage.pointed ?? figure.panel.chips.firstChild?.dataset.see)[0]?.pick;
   if (/^[1-9]$/.test(key)) return () => choose(figure, Number(key) - 1);
   const choice = acts(figure)[key];

@@ -267,7 +267,7 @@ export class Loop {
     const { playback, guide, voice } = figure;
     if (!this.isRunPending) figure.cycle?.update();
     const before = playback.shownTime;
-    const { time, cause, stopped } = playback.advance(elapsed, guide.steps?.stop(before ?? 0) ?? null);
+    const { time, cause, stopped } = playback.advance(elapsed, guide.stopAfter(before ?? 0));
     if (stopped) this.reportSoon();
     if (time === before) return;
     if (cause !== "run") figure.call("seek", time);
@@ -275,7 +275,7 @@ export class Loop {
     playback.markShown(time);
     // The event log is shown only with the results, which read the lines of a playback together.
     if (!figure.cycle?.isBare && !(cause === "play" && playback.isPlaying)) voice.hear();
-    if (cause !== "seek") guide.steps?.followPlayhead(time);
+    if (cause !== "seek") guide.followPlayhead(time);
     if (!playback.isPlaying || !figure.stage.isTimeless) this.#dirty = true;
     this.#hasMoved = true;
     figure.notify("move");

@@ -3,7 +3,6 @@
 
 import { Edits } from "./edits.js";
 import { GuideFrame } from "./guide-frame.js";
-import { guideSteps } from "./guide-steps.js";
 import { InvitationButton } from "./invitation.js";
 import { pressed } from "./keys.js";
 import { offerPanels } from "./offers.js";
@@ -32,8 +31,7 @@ export class Notes {
   /** @param {Figure} figure */
   constructor(figure) {
     this.figure = figure;
-    guideSteps(figure);
-    this.colors = new ValueColors(figure.guide.words, figure.until.signal);
+    this.colors = new ValueColors(figure.guide.caption.words, figure.until.signal);
     this.colors.show(figure.report.values ?? []);
     this.edits = new Edits(figure);
     this.deeds = h("ol.deeds");
@@ -68,7 +66,7 @@ export class Notes {
     this.el.prepend(this.makeExamples(), section(tr("Think about it"), h("p.serif.question", {}, prompt)));
     if (!this.figure.page) return;
     this.tasks = new Tasks(this.figure, tasks);
-    this.figure.guide.setFrame(new GuideFrame(this.figure, guideSteps(this.figure)));
+    this.figure.guide.setFrame(new GuideFrame(this.figure));
     new InvitationButton(this.figure, invitation);
     if (search) this.makeSearch(search);
     this.addTexts(texts);
@@ -128,10 +126,8 @@ export class Notes {
     if (!example) return;
     const { link, at, view } = example.steps[index];
     this.figure.openLink(index ? new Link(link).with({ t: at / 1e6, view: view || null }) : new Link(entry.id).with({ example: id }));
-    if (!index) return;
     // A step can share its link and its moment with an opening or with another example's step.
-    guide.example = example;
-    guide.steps?.goTo(index);
+    if (index) guide.openStep(example, index);
   }
 
   makeExamples() {

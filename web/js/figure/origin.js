@@ -48,7 +48,7 @@ export class Origin {
     figure.notice.showLimit(null);
     // Showing a step would end a task, and would pause a figure that repeats.
     const isStep = guide.example?.steps[guide.index]?.link === this.#link && !figure.notes?.tasks?.isActive && !figure.cycle;
-    if (isStep) return guide.steps?.goTo(guide.index, true);
+    if (isStep) return guide.goTo(guide.index, true);
     const moment = this.#moment ?? figure.moment;
     if (!figure.load(this.#link)) return;
     figure.stage.frame();

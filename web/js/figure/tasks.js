@@ -120,7 +120,7 @@ export class Tasks {
     this.#attempt = { task, values, interventions, adjusted: new Set(), from, followed: figure.plain, isCompleted: false };
     this.#bar.showGoal(task);
     this.#showProgress();
-    figure.guide.onWords?.(this.#bar.el);
+    figure.guide.caption.markTerms(this.#bar.el);
     figure.addressBar?.follow();
   }
 

@@ -85,18 +85,18 @@ export class Transport {
   /** Plays or pauses. If the guide waits at a step, it continues instead. */
   playOrNext() {
     const { figure } = this;
-    if (figure.guide.waits) return void figure.guide.steps?.next();
+    if (figure.guide.waits) return void figure.guide.next();
     if (figure.guide.isFramed) return this.#playStep();
     if (!figure.replay.accept()) figure.toggle();
     // Measuring the caption during a frame would force a layout.
-    figure.guide.keepHeight();
+    figure.guide.caption.keepHeight();
     if (figure.cycle?.repeats) switchLoops(figure);
   }
 
   /** Plays, pauses or replays the step of a page's guide. */
   #playStep() {
-    const { frame } = this.figure.guide;
-    if (frame?.offersReplay) frame.replay();
+    const { guide } = this.figure;
+    if (guide.offersReplay) guide.replay();
     else this.figure.toggle();
   }
 
@@ -111,7 +111,7 @@ export class Transport {
   /** @param {number} direction 1 to move forward by a fiftieth of the slider, or -1 to move back */
   scrub(direction) {
     const { figure } = this;
-    const [start, end] = figure.guide.frame?.span ?? [0, figure.call("end")];
+    const [start, end] = figure.guide.span ?? [0, figure.call("end")];
     const step = Number(this.range.step);
     figure.seek(clamp(Math.round((figure.moment + (direction * (end - start)) / 50) / step) * step, start, end));
   }
@@ -131,8 +131,7 @@ export class Transport {
 
   /** Shows the playhead. During a page's guide, the slider covers only the step. */
   show(now, runEnd, playing) {
-    const { frame } = this.figure.guide;
-    const span = frame?.span;
+    const { span, offersReplay } = this.figure.guide;
     const [start, end] = span ?? [0, runEnd];
     if (this.start !== start || this.end !== end) {
       [this.start, this.end] = [start, end];
@@ -148,7 +147,7 @@ export class Transport {
       text(this.time, this.figure.says(now));
     }
     if (!playing) this.range.ariaValueText = tr("{time} of {end}", { time: this.figure.says(now), end: this.figure.says(end, 1) });
-    const path = playing ? PAUSE : frame?.offersReplay ? REPLAY : PLAY;
+    const path = playing ? PAUSE : offersReplay ? REPLAY : PLAY;
     if (this.#path === path) return;
     this.playing = playing;
     this.#path = path;

@@ -111,7 +111,7 @@ function start({ figure, script }) {
     await figure.later("about");
     const { mark } = await later("glossary");
     await mark(main);
-    figure.guide.onWords = (el) => mark(el);
+    figure.guide.caption.setMarker(mark);
   }, 60);
 }
 

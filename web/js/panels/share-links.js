@@ -172,10 +172,10 @@ async function computeRun(figure, closed) {
  */
 async function runSnippets(figure, base) {
   const run = new Link(permalink(figure, true));
-  const { isFramed, steps } = figure.guide;
+  const { isFramed, openingPanes } = figure.guide;
   let start = new Link(permalink(figure, false));
   // The start opens without the guide, so it has the page's own panes. Only an empty value removes those of an example.
-  if (isFramed && steps) start = start.with({ panes: steps.ownPanes || (start.has("example") ? "" : null) });
+  if (isFramed) start = start.with({ panes: openingPanes || (start.has("example") ? "" : null) });
   const problem = figure.call("fits_in_link") ? "" : tooLarge();
   // An embed without a story cannot carry an author's translation.
   const tag = figure.language?.folder.slice(0, -1);

@@ -163,7 +163,7 @@ class Editor {
     this.caption.value = draft.nextCaption ?? "";
     if (!draft.steps.length) draft.names = { ...namesIn(figure.plain), ...draft.names };
     figure.guide.el.after(this.bar);
-    figure.guide.count.before(this.resume);
+    figure.guide.caption.count.before(this.resume);
     figure.root.querySelector(".plate")?.after(this.el);
     mark("editor", true);
     this.setPreview(false);

@@ -2,7 +2,6 @@
 
 import { byline, protectedText } from "./byline.js";
 import { decodeStory, encodeStory } from "./story-link.js";
-import { guideSteps } from "../figure/guide-steps.js";
 import { storyIn, withData } from "../figure/shell.js";
 import { checkSteps, report, stepFinding } from "./mistakes.js";
 import { Selection } from "../element/selection.js";
@@ -44,7 +43,7 @@ export function showStory(
   const data = encodeStory(story).catch(() => "");
   if (figure.host === figure.root && !selections.has(figure)) selections.set(figure, new Selection(figure, figure.host));
   checkSteps(figure, "story", story, issues, isPreview);
-  guideSteps(figure).startStory(story, {
+  figure.guide.startStory(story, {
     byline: untrusted ? byline(figure, story) : "",
     tag,
     data,
@@ -77,7 +76,7 @@ export function showStep(figure, step) {
   /** @type {Issue[]} */
   const issues = [];
   const { link, at, view, highlight } = resolve(figure, step, (message) => issues.push({ key: tr("Step:"), message }));
-  guideSteps(figure).showScriptedMoment(link, at);
+  figure.guide.showScriptedMoment(link, at);
   // A step without a view stays in the view that the page has chosen.
   if (view) figure.stage.lookAt(view);
   figure.guide.highlight(highlight);
