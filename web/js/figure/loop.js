@@ -217,8 +217,7 @@ export class Loop {
     // The texts name the files of the results that the site build has computed.
     if (isProvisional && this.#computing) figure.loadDeferredTexts();
     // A bare figure hides the time and the slider of this bar, so it need not follow every frame of a playback.
-    if (due || !(figure.cycle?.isBare && playback.isPlaying && figure.transport.playing))
-      figure.transport.show(figure.call("now"), figure.call("end"), playback.isPlaying);
+    if (due || !(figure.cycle?.isBare && playback.isPlaying && figure.transport.playing)) figure.transport.update();
     const isChanging = () => playback.isPlaying || this.#computing || this.glide.isMoving;
     if (due || !isChanging()) this.#report((shared.told = time));
     if (isChanging() || playback.isSeeking || this.#dirty) return this.wake();

@@ -1,16 +1,17 @@
 // The named moments below the time slider, and the shading of the run's partitions.
 
 import { attribute, clamp, cssZoomOf, h, s, show, text, windowRect } from "./dom.js";
-import { lengthOf, tr } from "../i18n.js";
+import { TrackScale } from "./track-scale.js";
+import { lengthOf } from "../i18n.js";
 
 /** Half the width of the slider's thumb, by which the ends of the track are inset. */
 const INSET = 9;
 /** An upper estimate of a character's width in a name, which saves measuring the text. */
-const CHARACTER_WIDTH = 6.6;
-/** The distance between a name and its tick, in CSS pixels. */
-const GAP = 4;
+const CHARACTER_WIDTH = 6.2;
+/** The smallest distance between two names, in CSS pixels. */
+const GAP = 10;
 /** The y coordinates of the slider's track and of the names' baseline. */
-const [TRACK, BASELINE] = [14, 37];
+const [TRACK, BASELINE] = [14, 35];
 
 /** @import { Cue, Mark } from "../../types/page.d.ts" */
 
@@ -22,14 +23,11 @@ export class Moments {
   /** @type {Mark[]} */
   #marks = [];
   #computed = 0;
-  #end = 1;
+  #scale = new TrackScale([0, 1], null);
   /** The width of the track. Reading it from the element would force a layout during a frame. */
   #width = 0;
   #paths = { cuts: s("path", { class: "cuts" }), done: s("path", { class: "done" }), ticks: s("path", { class: "ticks" }) };
   #names = s("g", {});
-  /** @type {number | undefined} the time of the outcome before the reader changed the network */
-  #earlierOutcome;
-  #earlierMark = s("circle", { class: "earlier", cy: TRACK, r: 7 });
   #tip = h("div.tip", { hidden: true });
 
   /**
@@ -37,7 +35,7 @@ export class Moments {
    * @param {(time: number) => string} format returns a time as text
    */
   constructor(track, format) {
-    track.prepend(s("svg", { class: "marks", "aria-hidden": "true" }, ...Object.values(this.#paths), this.#earlierMark, this.#names));
+    track.prepend(s("svg", { class: "marks", "aria-hidden": "true" }, ...Object.values(this.#paths), this.#names));
     track.append(this.#tip);
     track.addEventListener("pointermove", ({ clientX }) => this.#hover((clientX - windowRect(track).left) / cssZoomOf(track), format));
     new ResizeObserver(([{ contentRect }]) => {
@@ -74,16 +72,9 @@ export class Moments {
     this.#drawPartitions();
   }
 
-  /** @param {number | undefined} time the time of the outcome before the reader changed the network, if it has moved */
-  showEarlierOutcome(time) {
-    this.#earlierOutcome = time;
-    attribute(this.#earlierMark, "visibility", time == null ? "hidden" : "visible");
-    attribute(this.#earlierMark, "cx", String(this.#x(time ?? 0)));
-  }
-
-  /** @param {number} end the time at the right end of the track */
-  setEnd(end) {
-    this.#end = end;
+  /** @param {TrackScale} scale */
+  setScale(scale) {
+    this.#scale = scale;
     this.#draw();
   }
 
@@ -96,24 +87,16 @@ export class Moments {
 
   /** @param {number} time */
   #x(time) {
-    return Math.round(INSET + (clamp(time / this.#end, 0, 1) || 0) * (this.#width - 2 * INSET));
+    return Math.round(INSET + clamp(this.#scale.shareOf(time), 0, 1) * (this.#width - 2 * INSET));
   }
 
   #draw() {
     const ticks = this.#cues.map(({ at }) => this.#x(at));
     const names = placeNames(ticks, this.#cues, this.#width);
-    attribute(
-      this.#paths.ticks,
-      "d",
-      ticks.map((x, index) => `M${x} ${TRACK}V${names[index] == null ? TRACK + 7 : BASELINE + 1}`).join(""),
-    );
-    const label = (/** @type {Cue} */ { name }, /** @type {number} */ index) => {
-      const x = names[index];
-      if (x == null) return [];
-      return s("text", { x, y: BASELINE, "text-anchor": x < ticks[index] ? "end" : "start" }, new Text(name));
-    };
+    attribute(this.#paths.ticks, "d", ticks.map((x) => `M${x} ${TRACK}v6`).join(""));
+    const label = (/** @type {Cue} */ { name }, /** @type {number} */ index) =>
+      names[index] == null ? [] : s("text", { x: names[index], y: BASELINE, "text-anchor": "middle" }, new Text(name));
     this.#names.replaceChildren(...this.#cues.flatMap(label));
-    this.showEarlierOutcome(this.#earlierOutcome);
     this.#drawPartitions();
     this.#drawComputed();
   }
@@ -125,7 +108,7 @@ export class Moments {
   #drawPartitions() {
     const changes = this.#marks.filter(({ kind, at }) => at <= this.#horizon && (kind === "cut" || kind === "heal"));
     const shades = changes.map(({ kind, at }, index) => {
-      const [from, to] = [this.#x(at), this.#x(changes[index + 1]?.at ?? Math.min(this.#horizon, this.#end))];
+      const [from, to] = [this.#x(at), this.#x(changes[index + 1]?.at ?? this.#horizon)];
       return kind === "cut" ? `M${from} ${TRACK - 6}H${to}v12H${from}z` : "";
     });
     attribute(this.#paths.cuts, "d", shades.join(""));
@@ -133,8 +116,7 @@ export class Moments {
 
   /** @param {number} x @param {(time: number) => string} format */
   #hover(x, format) {
-    const earlier = this.#earlierOutcome == null ? [] : [{ at: this.#earlierOutcome, name: tr("the outcome before your change") }];
-    const near = [...this.#cues, ...earlier].find(({ at }) => Math.abs(this.#x(at) - x) < 6);
+    const near = this.#cues.find(({ at }) => Math.abs(this.#x(at) - x) < 6);
     show(this.#tip, Boolean(near));
     if (near) text(this.#tip, `${format(near.at)}: ${near.name}`);
     this.#tip.style.left = `${x}px`;
@@ -142,24 +124,22 @@ export class Moments {
 }
 
 /**
- * Returns the x coordinate at which each name is anchored, or null if it has no room. A name is right of its
- * tick, unless it would reach the next tick or the end and has room on the left.
+ * Returns the x coordinate of each name's middle, or null if it has no room. A name is below its tick, and moves aside
+ * only as far as it still reaches that tick. Later names come first, because a story ends with its point.
  * @param {number[]} ticks
  * @param {{ name: string }[]} cues
  * @param {number} width
  * @returns {(number | null)[]}
  */
 export function placeNames(ticks, cues, width) {
-  let free = 0;
-  return ticks.map((tick, index) => {
-    const length = lengthOf(cues[index].name, 2) * CHARACTER_WIDTH + 2 * GAP;
-    const fitsLeft = tick - length >= free;
-    if (fitsLeft && tick + length > (ticks[index + 1] ?? width)) {
-      free = tick;
-      return tick - GAP;
-    }
-    if (tick < free || tick + length > width) return null;
-    free = tick + length;
-    return tick + GAP;
-  });
+  let free = width;
+  /** @param {number} tick @param {number} index */
+  const place = (tick, index) => {
+    const half = (lengthOf(cues[index].name, 2) * CHARACTER_WIDTH) / 2;
+    const x = Math.min(Math.max(tick, half), free - half);
+    if (x < half || x + half < tick) return null;
+    free = x - half - GAP;
+    return Math.round(x);
+  };
+  return [...ticks.entries()].reduceRight((later, [index, tick]) => [place(tick, index), ...later], /** @type {(number | null)[]} */ ([]));
 }

@@ -102,7 +102,7 @@ export class Narrator {
     if (narration) {
       this.#cues = narration.cues;
       if (!figure.cycle) figure.playback.setPace(narration.pace);
-      figure.transport.moments.show(narration.cues.filter(({ name }) => name));
+      figure.transport.showCues(narration.cues);
     }
     const consequence = this.#consequence;
     if (!consequence) return;

@@ -1,9 +1,11 @@
-// The playback bar: Play, the time slider, and a dropdown for stepping and speed.
+// The playback bar: Play, the time slider, and a dropdown for stepping and speed. On a page, the slider fits the story, and
+// the exact time is in the dropdown.
 
 import { button, clamp, h, name, slide, text } from "./dom.js";
 import { Dropdown } from "./dropdown.js";
 import { switchLoops } from "./loop-switch.js";
 import { Moments } from "./moments.js";
+import { STEP, TrackScale } from "./track-scale.js";
 import { tr } from "../i18n.js";
 import { stepName } from "./wording.js";
 
@@ -15,33 +17,65 @@ const PAUSE = "M3.5 2h3v12h-3zM9.5 2h3v12h-3z";
 const REPLAY = "M8 3a6 6 0 1 1-6 6h2a4 4 0 1 0 4-4v3L3.5 4 8 0z";
 const DOTS = "M0 6.5h3v3H0zM6.5 6.5h3v3h-3zM13 6.5h3v3h-3z";
 
+/** @import { Cue } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
 export class Transport {
   /** The icon that Play shows. */
   #path = "";
+  /** @type {[number, number] | null} the times of the first and the last narrated event */
+  #events = null;
+  /** @type {number[]} the times beyond the story at which the reader has released the slider, until the run plays or changes */
+  #visited = [];
+  #scale = new TrackScale([0, 1], null);
+  /** The times from which the scale was made. */
+  #scaled = "";
+  /** @type {number | undefined} the time that the slider shows */
+  #now;
 
   /** @param {Figure} figure */
   constructor(figure) {
     this.figure = figure;
-    this.start = 0;
-    this.end = 1;
     this.play = button(tr("Play"), () => (figure.guide.isFramed ? this.#playStep() : this.playOrNext()), PLAY, "button.play");
     this.playLabel = this.play.appendChild(h("span", {}, tr("Play")));
     this.time = h("output.time", { "aria-live": "off" }, figure.says(0));
-    this.range = h("input", { type: "range", min: 0, max: 1, step: 1000, value: 0, "aria-label": tr("Time in the run") });
-    this.range.addEventListener("input", () => figure.seek(Number(this.range.value)));
+    this.range = h("input", { type: "range", min: 0, max: 1, step: STEP, value: 0, "aria-label": tr("Time in the run") });
+    this.range.addEventListener("input", () => figure.seek(this.#chosenTime));
+    this.range.addEventListener("change", () => this.#growToPlayhead());
     this.range.addEventListener("keydown", (event) => this.key(event));
     this.track = h("div.track", {}, this.range);
     this.moments = new Moments(this.track, (time) => figure.says(time));
     const more = new Dropdown(
       button(tr("Stepping and speed"), () => {}, DOTS),
+      ...(figure.page ? [this.time] : []),
       this.makeSteps(),
       this.makeSpeed(),
     );
     /** The step buttons that a sketch and a sequence have outside the dropdown. */
     this.stepper = h("div.stepper", {}, ...this.makeStepButtons());
-    this.el = h("div.bar", { role: "group", "aria-label": tr("Playback") }, this.play, this.stepper, this.track, this.time, more.el);
+    const parts = [this.play, this.stepper, this.track, figure.page ? null : this.time, more.el];
+    this.el = h("div.bar", { role: "group", "aria-label": tr("Playback") }, ...parts);
+  }
+
+  get #chosenTime() {
+    return this.#scale.timeAt(Number(this.range.value));
+  }
+
+  /** @param {Cue[]} cues the narration of a run that is new or has changed */
+  showCues(cues) {
+    this.moments.show(cues.filter(({ name }) => name));
+    if (!this.figure.page) return;
+    this.#events = cues.length ? [cues[0].at, Math.max(...cues.map(({ until }) => until))] : null;
+    this.#visited = [];
+    this.update();
+  }
+
+  /** Gives the slider its full precision up to a playhead beyond the story. */
+  #growToPlayhead() {
+    const time = this.#chosenTime;
+    if (!this.#scale.isBeyondStory(time)) return;
+    this.#visited.push(time);
+    this.update();
   }
 
   makeStepButtons() {
@@ -103,17 +137,18 @@ export class Transport {
   /** Goes to the start of the story, or from there to the start of its preparation. */
   rewind() {
     const { figure } = this;
-    if (this.start) return figure.seek(this.start);
+    const [stepStart] = figure.guide.span ?? [];
+    if (stepStart) return figure.seek(stepStart);
     const start = figure.cycle ? 0 : figure.call("episode_start");
     figure.seek(figure.moment > start ? start : 0);
   }
 
   /** @param {number} direction 1 to move forward by a fiftieth of the slider, or -1 to move back */
   scrub(direction) {
-    const { figure } = this;
-    const [start, end] = figure.guide.span ?? [0, figure.call("end")];
-    const step = Number(this.range.step);
-    figure.seek(clamp(Math.round((figure.moment + (direction * (end - start)) / 50) / step) * step, start, end));
+    this.#fitScale();
+    const [scale, step] = [this.#scale, Number(this.range.step)];
+    const position = scale.positionOf(this.figure.moment) + direction * Math.max((scale.max - scale.min) / 50, step);
+    this.figure.seek(scale.timeAt(clamp(Math.round(position / step) * step, scale.min, scale.max)));
   }
 
   key(event) {
@@ -129,24 +164,34 @@ export class Transport {
     this.el.hidden = isTimeless;
   }
 
-  /** Shows the playhead. During a page's guide, the slider covers only the step. */
-  show(now, runEnd, playing) {
-    const { span, offersReplay } = this.figure.guide;
-    const [start, end] = span ?? [0, runEnd];
-    if (this.start !== start || this.end !== end) {
-      [this.start, this.end] = [start, end];
-      // A step may last only a few milliseconds.
-      Object.assign(this.range, { min: start, max: end, step: span ? 10 : 1000 });
-      this.el.classList.toggle("eventless", Boolean(span) && start === end);
-      slide(this.range, now);
-      this.moments.setEnd(end);
+  /** Makes the slider cover the step of a page's guide, or else the run. */
+  #fitScale() {
+    const { span } = this.figure.guide;
+    const [start, end] = span ?? [0, this.figure.call("end")];
+    const times = span || !this.#events ? [] : [...this.#events, ...this.#visited];
+    const scaled = String([start, end, Boolean(span), times]);
+    if (scaled === this.#scaled) return;
+    [this.#scaled, this.#now] = [scaled, undefined];
+    this.#scale = new TrackScale([start, end], times.length ? [Math.min(...times), Math.max(...times)] : null);
+    // A step may last only a few milliseconds.
+    Object.assign(this.range, { min: this.#scale.min, max: this.#scale.max, step: span ? 10 : STEP });
+    this.el.classList.toggle("eventless", Boolean(span) && start === end);
+    this.moments.setScale(this.#scale);
+  }
+
+  /** Shows the playhead, and the state of Play. */
+  update() {
+    const { figure } = this;
+    const [now, { playing }, { span, offersReplay }] = [figure.call("now"), figure, figure.guide];
+    if (playing) this.#visited.length = 0;
+    this.#fitScale();
+    if (this.#now !== now) {
+      this.#now = now;
+      slide(this.range, this.#scale.positionOf(now));
+      text(this.time, figure.says(now));
     }
-    if (this.now !== now) {
-      this.now = now;
-      slide(this.range, now);
-      text(this.time, this.figure.says(now));
-    }
-    if (!playing) this.range.ariaValueText = tr("{time} of {end}", { time: this.figure.says(now), end: this.figure.says(end, 1) });
+    const end = () => figure.says(span?.[1] ?? figure.call("end"), 1);
+    if (!playing) this.range.ariaValueText = tr("{time} of {end}", { time: figure.says(now), end: end() });
     const path = playing ? PAUSE : offersReplay ? REPLAY : PLAY;
     if (this.#path === path) return;
     this.playing = playing;
