@@ -42,7 +42,7 @@ export async function withSlides(figure, { story, frameDuration }, progress, use
   const job = new Job("Animation", frameDuration);
   figure.useLanguage();
   try {
-    const link = String(new Link(figure.plain).with(figure.stage.viewKeys()));
+    const link = String(figure.stage.panes.portable(new Link(figure.plain).with(figure.stage.viewKeys())));
     const planned = story ? job.ask("story", JSON.stringify(animated)) : job.ask("run", link, exampleMoment(figure));
     const durations = await reporting(planned, () => progress(tr("Computing the run…")));
     const [context, isDark] = [newContext(WIDTH, HEIGHT), dark(figure.themed)];

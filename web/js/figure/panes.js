@@ -1,9 +1,10 @@
-// The panes of the main picture that do not fit side by side. They get tabs, except in a bare figure and on paper, which
-// stack them.
+// The tabs of the main picture's panes. Panes that do not fit side by side get tabs, except in a bare figure and on paper,
+// which stack them. A page also has tabs for the *other panes*, which are not part of its picture.
 
 import { attribute, h, list, show, text } from "./dom.js";
 import { labelPanel, setTabStop } from "./tab-list.js";
 import { tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 /** @import { PaneTab } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
@@ -21,6 +22,7 @@ export class Panes {
   /** @type {string[]} the highlighted targets, until their tab is open or the reader has chosen another */
   #wanted = [];
   #isPrinting = false;
+  #offersOthers = false;
   /** The height that the picture keeps for all its panes, or 0. */
   #wholeHeight = 0;
   /** The state that the row shows. */
@@ -37,16 +39,33 @@ export class Panes {
 
   /** The value of the key `tab`, or null if a link opens the same tab without it. */
   get linkedTab() {
-    const figure = this.#figure;
-    const tabs = (figure.stage.view <= 0 && figure.call("pane_tabs")) || [];
-    const open = tabs.find((tab) => tab.is_open);
+    const open = this.#openTab;
     // A guide's step may open on any tab.
-    if (!open || (open === tabs[0] && !figure.guide.isFramed)) return null;
+    if (!open || (open.is_initial && !this.#figure.guide.isFramed)) return null;
     return open.panes.includes(this.#open) ? this.#open : open.panes[0];
   }
 
+  /** The ids of the other panes that are shown in place of the picture, or null. */
+  get shownOthers() {
+    const open = this.#openTab;
+    return open && !open.is_in_picture ? open.panes : null;
+  }
+
+  /**
+   * Returns a link that shows the open tab outside a page too, where the other panes have no tabs.
+   * @param {string | Link} link
+   */
+  portable(link) {
+    const others = this.shownOthers;
+    return others ? new Link(String(link)).with({ panes: others.join(","), tab: null }) : new Link(String(link));
+  }
+
+  get #openTab() {
+    return this.#figure.stage.view > 0 ? undefined : this.#figure.call("pane_tabs")?.find((tab) => tab.is_open);
+  }
+
   get #isStacked() {
-    return this.#isPrinting || Boolean(this.#figure.cycle?.isBare);
+    return (this.#isPrinting && !this.shownOthers) || Boolean(this.#figure.cycle?.isBare);
   }
 
   /** False if the panes are stacked, or if a small figure scales them down a little to keep its reserved height. */
@@ -58,9 +77,19 @@ export class Panes {
 
   /** Follows a new player, a new size or a new view. The elements wait for the next report, because a resize may be under way. */
   followFrame() {
-    this.#figure.call("set_pane_tabs", this.#hasTabs);
+    this.#allowTabs();
     this.#figure.call("open_pane", this.#open);
     this.#shown = "";
+  }
+
+  /** Tells the module which panes may have tabs. A step of a guide or of a story shows only its own. */
+  #allowTabs() {
+    const figure = this.#figure;
+    const offersOthers = figure.page && !figure.guide.isFramed && !figure.guide.story;
+    if (offersOthers !== this.#offersOthers) figure.changed();
+    this.#offersOthers = offersOthers;
+    figure.call("set_pane_tabs", this.#hasTabs);
+    figure.call("offer_other_panes", offersOthers);
   }
 
   /**
@@ -72,9 +101,15 @@ export class Panes {
     if (targets.length && !this.el.hidden) this.#figure.loop.reportSoon();
   }
 
-  /** @param {string} id a pane whose tab to open, or "" for the first tab */
+  /** @param {string} id a pane whose tab to open, or "" for the initial tab */
   open(id) {
-    this.#show(id);
+    const figure = this.#figure;
+    this.#open = id;
+    figure.call("open_pane", id);
+    figure.stage.point(null);
+    // The buttons over the picture's objects follow in the next report.
+    figure.changed();
+    figure.loop.reportSoon();
   }
 
   /**
@@ -100,6 +135,7 @@ export class Panes {
     const figure = this.#figure;
     const { stage, root } = figure;
     if (!stage.width) return;
+    this.#allowTabs();
     if (this.#wanted.length && !this.el.hidden) this.#openWanted();
     this.#makeRoomForAll();
     const tabs = figure.call("pane_tabs") ?? [];
@@ -117,9 +153,7 @@ export class Panes {
   #makeRoomForAll() {
     const figure = this.#figure;
     const { stage } = figure;
-    const hasTabs = this.#hasTabs;
-    figure.call("set_pane_tabs", hasTabs);
-    const needed = hasTabs ? (figure.call("stacked_height", stage.width) ?? 0) : 0;
+    const needed = this.#hasTabs ? (figure.call("stacked_height", stage.width) ?? 0) : 0;
     const height = needed <= WHOLE_HEIGHT_MAX ? needed : 0;
     if (height === this.#wholeHeight || this.#isPrinting) return;
     this.#wholeHeight = height;
@@ -135,25 +169,14 @@ export class Panes {
     const before = openPane();
     figure.call("open_pane_with", this.#wanted);
     if (!figure.playing) this.#wanted = [];
-    if (openPane() !== before) this.#show(openPane());
-  }
-
-  /** @param {string} id a pane of the tab to open */
-  #show(id) {
-    const figure = this.#figure;
-    this.#open = id;
-    figure.call("open_pane", id);
-    figure.stage.point(null);
-    // The buttons over the picture's objects follow in the next report.
-    figure.changed();
-    figure.loop.reportSoon();
+    if (openPane() !== before) this.open(openPane());
   }
 
   /** @param {string} id a pane of the tab that the reader has selected */
   #choose(id) {
     const { stage } = this.#figure;
     this.#wanted = [];
-    this.#show(id);
+    this.open(id);
     if (stage.view > 0) stage.openTab(0);
     this.#update();
   }

@@ -130,8 +130,8 @@ export class Tabs {
 
   /** The items that the menu can show now. */
   get #usableItems() {
-    const isCrowded = this.#paneCount > 0 && this.#paneCount + this.#folded.length > TABS_MAX;
-    return this.items.filter((el) => isCrowded || !this.#folded.includes(el));
+    const withTab = this.#folded.slice(0, Math.max(0, TABS_MAX - Math.max(this.#paneCount, 1)));
+    return this.items.filter((el) => !withTab.includes(el));
   }
 
   #showItems() {

@@ -171,7 +171,8 @@ async function computeRun(figure, closed) {
  * @returns {Promise<Snippets>}
  */
 async function runSnippets(figure, base) {
-  const run = new Link(permalink(figure, true));
+  const here = new Link(permalink(figure, true));
+  const run = figure.stage.panes.portable(here);
   const { isFramed, openingPanes } = figure.guide;
   let start = new Link(permalink(figure, false));
   // The start opens without the guide, so it has the page's own panes. Only an empty value removes those of an example.
@@ -181,7 +182,7 @@ async function runSnippets(figure, base) {
   const tag = figure.language?.folder.slice(0, -1);
   const needed = figure.stage.showsSequence ? figure.call("needed_height", figure.stage.view, IFRAME_WIDTH) : null;
   const values = [
-    await sendable(figure.address(run.with(placeKeys(figure)), base)),
+    await sendable(figure.address(here.with(placeKeys(figure)), base)),
     await sendable(figure.address(start, base)),
     pageCode(base, `<bivalent-figure live-caption src="${escaped(String(run))}"${tag ? ` language="${tag}"` : ""}></bivalent-figure>`),
     iframe(

@@ -16,8 +16,9 @@ import { Link } from "../link.js";
 export function paneChoice(figure, onChange) {
   const panes = figure.call("pane_choices") ?? [];
   if (panes.length < 2 || figure.stage.view > 0) return null;
+  const others = figure.stage.panes.shownOthers;
   /** @type {HTMLInputElement[]} */
-  const boxes = panes.map(({ id, is_chosen }) => h("input", { type: "checkbox", value: id, checked: is_chosen }));
+  const boxes = panes.map(({ id, is_chosen }) => h("input", { type: "checkbox", value: id, checked: others?.includes(id) ?? is_chosen }));
   const checked = () => boxes.filter((box) => box.checked);
   const ids = () => String(checked().map(({ value }) => value));
   const [firstIds, firstKey] = [ids(), new Link(figure.plain).get("panes") ?? ""];

@@ -28,8 +28,9 @@ export async function share(figure) {
   // During the wait, the figure may have stopped, or a second click may have opened the dialog.
   if (!figure.player || isOpen()) return closed.abort();
   figure.useLanguage();
-  const files = origin === "null" ? null : new Files(figure, figure.address(permalink(figure, true)), !figure.entry.clock);
-  links.el.addEventListener("change", () => files?.setAddress(figure.address(permalink(figure, true))));
+  const pictured = () => figure.address(figure.stage.panes.portable(permalink(figure, true)));
+  const files = origin === "null" ? null : new Files(figure, pictured(), !figure.entry.clock);
+  links.el.addEventListener("change", () => files?.setAddress(pictured()));
   /** @type {(() => void) | null} */
   let next = null;
   const own = figure.page && figure.entry.history && checkerSection(figure.base);
