@@ -163,9 +163,9 @@ fn a_permalink_stretches_nothing_and_can_clear_what_the_start_has() {
     assert_eq!(open("cap?v=2&example=three-replicas&lat=500ms").link(false).ev, start.ev);
     assert_ne!(open("cap?mode=cp&lat=500ms").link(false).ev, start.ev);
     assert_eq!(run_of("cap?v=2&mode=cp"), "cap?v=2&mode=cp");
-    let cleared = open("modes?v=2&example=silence&ev=&panes=");
-    assert_eq!((&*cleared.link(false).ev, &*cleared.link(false).panes), ("", ""));
-    assert_eq!(cleared.short_link(false).to_string(), "modes?v=2&example=silence&ev=&panes=");
+    let cleared = open("modes?v=2&example=silence&ev=");
+    assert_eq!(&*cleared.link(false).ev, "");
+    assert_eq!(cleared.short_link(false).to_string(), "modes?v=2&example=silence&ev=");
 }
 
 #[test]

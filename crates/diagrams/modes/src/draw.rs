@@ -20,7 +20,6 @@ use super::periods::{self, BreakerPeriod, DEGRADED, FLOOR, ModePeriod, NORMAL, R
 use diagram_kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use diagram_kit::{bars, cast};
 use figure::panes::{Pane, Place, SUMMARY};
-use figure::run::Run as _;
 use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
@@ -37,14 +36,14 @@ const TIMELINE: &str = "timeline";
 pub const PANES: &[Pane] = &[
     Pane {
         group_label: tr!(const "Replicas"),
-        ..pane(STAGE, tr!(const "Replicas"), (308.0, 190.0))
+        ..pane(STAGE, tr!(const "Replicas"), (308.0, 180.0))
     }
     .about(tr!(const "Replicas exchange heartbeats, and answer their clients.")),
-    Pane { place: Place::Below, ..pane(TIMELINE, tr!(const "Timeline"), (300.0, 70.0)) }
+    Pane { place: Place::Below, ..pane(TIMELINE, tr!(const "Timeline"), (300.0, 100.0)) }
         .about(tr!(const "A timeline compares one replica's mode with the state of the network.")),
-    pane(SUMMARY, tr!(const "State machine"), (240.0, 260.0)).about(tr!(
-        const "A state machine shows the modes, and the evidence for each change of mode."
-    )),
+    Pane { is_default: false, ..pane(SUMMARY, tr!(const "State machine"), (240.0, 260.0)) }.about(
+        tr!(const "A state machine shows the modes, and the evidence for each change of mode."),
+    ),
 ];
 
 const fn pane(id: &'static str, label: &'static str, size_min: (f32, f32)) -> Pane {
@@ -114,6 +113,8 @@ const WINDOW_MIN: Time = Time::s(3);
 
 /// The time that the main timeline shows before the first event of an episode.
 const LEAD_IN: Time = Time::ms(300);
+/// The shortest period that the main timeline of a script shows.
+const EPISODE_MIN: Time = Time::s(1);
 
 /// A change of mode: the time, the replica, its new mode, and the replicas that it hears from.
 type ModeChange = (Time, NodeId, Mode, NodeSet);
@@ -179,12 +180,6 @@ impl<'a> Picture<'a> {
         Self { params, run, monitor, report, whole_run, periods, current, changes, play }
     }
 
-    /// Returns true if the system is at its floor at any time in the run.
-    fn reaches_floor(&self) -> bool {
-        let whole_run = self.monitor.report(self.run, self.run.computed_until());
-        periods::of_replicas(&whole_run).iter().any(|period| period.floor)
-    }
-
     /// Returns the zoomed `length`, limited to the length of the run.
     fn zoomed(&self, length: Time, zoom: f32) -> Time {
         let zoomed = Time::us((length.max(WINDOW_MIN).as_us() as f32 * zoom) as u64);
@@ -207,6 +202,7 @@ impl<'a> Picture<'a> {
         let window = self.window(self.zoomed(main_window_length(self.params), zoom));
         let window = (window.0.max(self.preparation_end().min(self.report.now)), window.1);
         let followed = timeline::followed(self, window.0);
+        let window = (window.0, self.episode_end(followed, window).unwrap_or(window.1));
         scene.draw_panes(&mut |pane, scene| match pane.id {
             STAGE => stage::draw(self, followed, scene),
             TIMELINE => timeline::draw_followed(self, pane, followed, window, scene),
@@ -221,6 +217,15 @@ impl<'a> Picture<'a> {
         let first = faults.chain(self.changes.first().map(|it| it.0)).min();
         let first = first.filter(|_| self.params.is_stored);
         first.map_or(Time::ZERO, |at| at.saturating_sub(LEAD_IN))
+    }
+
+    /// Returns the end of a script's timeline, which its first fault fills until the playhead has
+    /// passed that fault.
+    fn episode_end(&self, server: NodeId, (from, to): (Time, Time)) -> Option<Time> {
+        let connectivity = periods::connectivity(&self.whole_run, server, to);
+        let fault = connectivity.into_iter().find(|it| it.is_cut_off() && it.end > from);
+        let end = fault.filter(|_| self.params.is_stored)?.end;
+        Some(end.max(self.report.now).max(from + EPISODE_MIN).min(to))
     }
 
     /// Draws the timeline of all replicas.

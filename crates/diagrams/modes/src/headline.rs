@@ -64,8 +64,28 @@ pub fn headline(finding: Finding, params: &Params, report: &ClusterReport<'_>) -
     // At the end of the run, there is nothing left to wait for.
     let is_final = tone == Tone::Waiting && report.now >= params.length;
     let (verdict_id, _) = PROMISES_KEPT;
-    Headline::new(if is_final { Tone::Measured } else { tone }, title, sentence)
-        .explained_by(verdict_id)
+    let headline = Headline::new(if is_final { Tone::Measured } else { tone }, title, sentence);
+    with_second_line(headline, finding, report).explained_by(verdict_id)
+}
+
+/// Adds plain words to a technical title, or the technical term to a plain one.
+fn with_second_line(headline: Headline, finding: Finding, report: &ClusterReport<'_>) -> Headline {
+    match finding {
+        Finding::BrokenPromise(_) => headline.termed(tr!("Guarantee violated")),
+        Finding::Floor => headline.termed(tr!("Floor mode")),
+        Finding::LateDetection { alarms: None, .. } => {
+            headline.plainly(tr!("A replica noticed late"))
+        }
+        Finding::LateDetection { .. } => headline.plainly(tr!("The replicas guessed wrong")),
+        Finding::FalseAlarms(_) => headline.plainly(tr!("A replica gave up too soon")),
+        Finding::Unnoticed(period) if period.end == report.now => {
+            headline.plainly(tr!("A replica is still unaware"))
+        }
+        Finding::Unnoticed(_) => headline.plainly(tr!("A replica never noticed")),
+        Finding::Degraded(_) => headline.termed(tr!("Degraded mode")),
+        Finding::Transferred(_) => headline.termed(tr!("Leadership transfer")),
+        Finding::Normal => headline.plainly(tr!("No replica degraded")),
+    }
 }
 
 /// A result's tone, title and sentence.

@@ -60,7 +60,7 @@ fn with_ap_the_cut_off_replica_keeps_its_value_and_answers_with_it() {
 }
 
 #[test]
-fn the_summary_has_all_evidence_alone_and_only_the_latest_beside_the_stage() {
+fn the_summary_has_the_evidence_for_each_change_of_mode() {
     let evidence = [
         "no majority for 300 ms",
         "hears a majority",
@@ -75,9 +75,6 @@ fn the_summary_has_all_evidence_alone_and_only_the_latest_beside_the_stage() {
         assert!(evidence.iter().all(|it| shown.contains(it)), "{size:?}: {shown}");
         assert!(scene.unfitted.is_empty() && scene.illegible_texts(13.0).is_empty(), "{size:?}");
     }
-    let shown = words(&start("", 1_700, PAGE_SIZES[0]));
-    assert_eq!(evidence.iter().filter(|it| shown.contains(**it)).count(), 1, "{shown}");
-    assert!(shown.contains(evidence[0]), "{shown}");
 }
 
 #[test]
@@ -109,10 +106,19 @@ fn degraded_mode_forks_between_normal_mode_and_recovery_below_the_floor() {
 }
 
 #[test]
-fn beside_the_stage_only_a_run_that_reaches_the_floor_shows_it() {
-    for (keys, has_floor) in [("", false), ("part=middle", true), ("panes=summary", true)] {
-        let shown = words(&start(keys, 900, PAGE_SIZES[0]));
-        assert_eq!(shown.contains("Floor"), has_floor, "{keys}: {shown}");
+fn the_delay_is_the_largest_label_and_lies_below_its_bar() {
+    for size in PAGE_SIZES {
+        let scene = start("", 1_700, size);
+        let labels = scene.items.iter().filter_map(|item| match item {
+            Item::Text { text, at, font, .. } if text.len() > 1 => Some((font.size, text, *at)),
+            _ => None,
+        });
+        let labels = labels.filter(|(_, text, _)| text.contains(char::is_alphabetic));
+        let (_, text, at) = labels.max_by(|a, b| a.0.total_cmp(&b.0)).expect("a label");
+        assert_eq!(text.replace('\u{a0}', " "), "unaware for 300 ms", "{size:?}");
+        let bar = area(&scene, "span:B:990600");
+        assert!((at.x - bar.center().x).abs() < 1.0 && at.y > bar.bottom(), "{size:?}");
+        assert!(bar.w > size.0 / 6.0 && !words(&scene).contains("Floor"), "{size:?}");
     }
 }
 
@@ -191,10 +197,9 @@ fn the_start_stays_legible_and_about_b_at_both_ends_of_its_sliders() {
 }
 
 #[test]
-fn the_invited_crash_leads_to_the_floor() {
+fn a_crash_in_the_majority_leads_to_the_floor() {
     let lesson = lessons::of("modes");
-    let crash = &lesson.invitation.as_ref().expect("an invitation").does;
-    let mut figure = run(&lesson.first_example().link.replace("ev=", &format!("ev={crash},")));
+    let mut figure = run(&lesson.first_example().link.replace("ev=", "ev=xC@1.15,"));
     figure.seek(lesson.first_example().at);
     assert_eq!(figure.report().headline.title, "No side has a majority");
 }
@@ -205,5 +210,5 @@ fn the_guide_shows_a_successful_read_after_the_recovery() {
     let mut figure = run(&step.link);
     figure.seek(step.at);
     let shown = words(&draw(&mut figure, 0, PAGE_SIZES[0]));
-    assert!(shown.contains("got 2") && shown.contains("caught up"), "{shown}");
+    assert!(shown.contains("got 2") && shown.contains("Recovery"), "{shown}");
 }

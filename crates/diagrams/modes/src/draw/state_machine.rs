@@ -1,17 +1,14 @@
 //! Draws the modes as a state machine. Each box states its promise to clients, and names the
-//! replicas in its mode. The followed replica's latest transition stands out.
+//! replicas in its mode.
 //!
-//! The *floor*, in which no side has a majority, is a state of the whole system. Its box is dashed,
-//! and lights up while the replicas stay in degraded mode. Beside the stage, only the occupied boxes
-//! are coloured, only the latest transition has a label, and only a run that reaches the floor has it.
+//! The *floor*, in which no side has a majority, is a state of the whole system. Its box is dashed.
 
 mod arrows;
 mod labels;
 
 pub use labels::LABELS;
 
-use super::{COLOURS, Picture, STAGE};
-use crate::fault;
+use super::{COLOURS, Picture};
 use crate::params::Policy;
 use crate::periods::{self, DEGRADED, FLOOR, Floor, MODE_IDS, NORMAL, RECOVERY};
 use crate::target::ModesTarget;
@@ -20,7 +17,7 @@ use diagram_kit::parts::label::is_free;
 use diagram_kit::summary::{draw_label, draw_wordings, mark_this_run, this_run_size};
 use i18n::{tr, translate};
 use labels::{AP_LABEL, CP_LABEL};
-use machine::{NodeId, NodeSet, Time};
+use machine::{NodeId, NodeSet};
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::{Color, Hit, Point, Rect, Scene, Style};
@@ -51,15 +48,14 @@ struct Boxes {
 }
 
 impl Boxes {
-    fn new(scene: &Scene, has_floor: bool) -> Self {
+    fn new(scene: &Scene) -> Self {
         let (w, h) = if scene.is_roomy() { ROOMY_SIZE_MAX } else { SIZE_MAX };
         let area = scene.bounds().inset(1.0, 1.0).centered(w, h);
         let (body, _) = area.split_left(area.w - RETURN_MARGIN);
         let state_min = if scene.is_roomy() { 50.0 } else { 39.0 };
         let state = Fixed((area.h * 0.14).max(state_min));
-        let [top, gap] = if has_floor { [state, Share(0.9)] } else { [Share(0.2), Fixed(0.0)] };
         let [floor, _, normal, _, degraded, _, recovery] =
-            body.rows([top, gap, state, Share(1.15), state, Share(1.0), state], 0.0);
+            body.rows([state, Share(0.9), state, Share(1.15), state, Share(1.0), state], 0.0);
         let spread = SPREAD * body.w;
         let width = 2.0 * (spread + (0.08 * body.w).max(26.0));
         Self {
@@ -76,30 +72,13 @@ impl Boxes {
 struct StateMachine<'a> {
     picture: &'a Picture<'a>,
     boxes: Boxes,
-    /// The system's state, if the picture has the floor.
-    floor: Option<Floor>,
-    /// The followed replica's modes before and after its latest change.
-    latest: (usize, usize),
-    /// True if the picture has no stage, so that this pane must explain itself.
-    is_alone: bool,
+    floor: Floor,
 }
 
 /// Draws the state machine into the present pane.
 pub fn draw(picture: &Picture<'_>, followed: NodeId, scene: &mut Scene) {
-    let changes = picture.report.mode_changes().filter(|it| it.1 == followed);
-    let start = (NORMAL, NORMAL, Time::ZERO);
-    let (before, after, at) = changes.fold(start, |(_, mode, _), it| (mode, it.2 as usize, it.0));
-    // A restarted replica begins in degraded mode without taking an arrow.
-    let is_restart = fault::is_back(&picture.report, followed, at, true);
-    let (is_alone, floor) = (scene.pane(STAGE).is_none(), Floor::of(&picture.periods));
-    let has_floor = is_alone || floor != Floor::Above || picture.reaches_floor();
-    let machine = StateMachine {
-        picture,
-        boxes: Boxes::new(scene, has_floor),
-        floor: has_floor.then_some(floor),
-        latest: (if is_restart { after } else { before }, after),
-        is_alone,
-    };
+    let machine =
+        StateMachine { picture, boxes: Boxes::new(scene), floor: Floor::of(&picture.periods) };
     machine.draw_arrows(scene);
     machine.draw_floor(scene);
     let policy = picture.params.policy;
@@ -108,9 +87,7 @@ pub fn draw(picture: &Picture<'_>, followed: NodeId, scene: &mut Scene) {
     {
         machine.draw_mode(scene, state);
     }
-    if machine.is_alone {
-        machine.mark_run(scene, followed);
-    }
+    machine.mark_run(scene, followed);
 }
 
 impl StateMachine<'_> {
@@ -148,20 +125,17 @@ impl StateMachine<'_> {
     }
 
     /// Draws the box of a state with its name and its promise. Returns the rectangle of the name.
-    fn draw_box(&self, scene: &mut Scene, (mode, policy): (usize, Policy), is_lit: bool) -> Rect {
+    fn draw_box(&self, scene: &mut Scene, (mode, policy): (usize, Policy)) -> Rect {
         let (rect, color, text) = (self.rect(mode, policy), COLOURS[mode], scene.typography());
-        let (corner, is_lit) = (bars::corner_radius(rect), is_lit || self.is_alone);
+        let corner = bars::corner_radius(rect);
         // Yellow is too pale for a line.
         let outline = Style::stroke(if mode == FLOOR { Color::Muted } else { color }, 1.5);
         let outline = if mode == FLOOR { outline.dashed() } else { outline };
-        if is_lit {
-            scene.rect(rect, corner, bars::tint(color));
-        }
-        scene.rect(rect, corner, if is_lit { outline } else { outline.alpha(80) });
-        let ink = if is_lit { Color::Ink } else { Color::Muted };
+        scene.rect(rect, corner, bars::tint(color));
+        scene.rect(rect, corner, outline);
         let [label, note] = labels::of_state(mode, policy);
         let short = if mode == FLOOR { tr!("mode" => "Floor") } else { periods::title(mode) };
-        let (inner, heading) = (rect.inset(3.0, 1.0), text.heading.color(ink));
+        let (inner, heading) = (rect.inset(3.0, 1.0), text.heading);
         // An author's long name takes the line of the built-in promise too.
         let is_long = label.renamed(scene).is_some_and(|it| text_width(it, heading.font) > inner.w);
         if is_long && note.renamed(scene).is_none() {
@@ -172,11 +146,8 @@ impl StateMachine<'_> {
             inner.centered(inner.w, heights[0] + heights[1]).rows(heights.map(Fixed), 0.0);
         // Both policies lead to the one box of recovery, so it names only the work that they share.
         let is_shared = mode == RECOVERY && self.picture.params.catches_up;
-        let promises = &self.promises(mode, policy)[usize::from(!self.is_alone || is_shared)..];
-        draw_wordings(scene, promise, (&note, promises), text.label.color(ink));
-        if mode == NORMAL && !self.is_alone {
-            return draw_wordings(scene, title, (&label, &[short]), heading);
-        }
+        let promises = &self.promises(mode, policy)[usize::from(is_shared)..];
+        draw_wordings(scene, promise, (&note, promises), text.label);
         draw_label(scene, title, (&label, &[short]), heading)
     }
 
@@ -187,8 +158,7 @@ impl StateMachine<'_> {
         } else {
             NodeSet::default()
         };
-        let (rect, title) =
-            (self.rect(mode, policy), self.draw_box(scene, state, !members.is_empty()));
+        let (rect, title) = (self.rect(mode, policy), self.draw_box(scene, state));
         if !members.is_empty() {
             self.draw_members(scene, members, (rect, title));
         }
@@ -246,9 +216,8 @@ impl StateMachine<'_> {
     }
 
     fn draw_floor(&self, scene: &mut Scene) {
-        let Some(floor) = self.floor else { return };
-        self.draw_box(scene, (FLOOR, self.picture.params.policy), floor == Floor::Reached);
-        let (label, symbol) = match floor {
+        self.draw_box(scene, (FLOOR, self.picture.params.policy));
+        let (label, symbol) = match self.floor {
             Floor::Above => {
                 (tr!("Floor, if no side has a majority: all replicas are degraded."), "")
             }
@@ -266,7 +235,7 @@ impl StateMachine<'_> {
         let current = &self.picture.current;
         let mut running = [&current[followed.index()]].into_iter().chain(current);
         let mode = match running.find(|it| it.is_up()) {
-            Some(period) if self.floor != Some(Floor::Reached) => period.mode as usize,
+            Some(period) if self.floor != Floor::Reached => period.mode as usize,
             _ => FLOOR,
         };
         let (policy, (width, height)) = (self.picture.params.policy, this_run_size(scene));

@@ -33,8 +33,10 @@ const FUTURE_WIDTH_MIN: f32 = 24.0;
 const NAME_WIDTH: f32 = 5.2;
 /// The space that the labels of the time axis leave beside that of the playhead.
 const NOW_MARGIN: f32 = 8.0;
-/// The smallest width of a band that has room for the long names.
-const WIDE_BAND_MIN: f32 = 420.0;
+/// The smallest width of a band that has room for large text.
+const WIDE_BAND_MIN: f32 = 560.0;
+/// The share of a band's height that belongs to the label of the delay.
+const DELAY_SHARE: f32 = 0.38;
 
 /// The contents of a row.
 #[derive(Clone, Copy)]
@@ -67,8 +69,8 @@ struct Timeline<'a> {
     is_brief: bool,
 }
 
-/// Draws the rows of the followed replica between two times. A band has no row for the delay, and
-/// writes it into the bar of the wrong mode.
+/// Draws the rows of the followed replica between two times. A band has no time axis, and
+/// measures the delay in its place.
 pub fn draw_followed(
     picture: &Picture<'_>,
     pane: PlacedPane,
@@ -79,12 +81,9 @@ pub fn draw_followed(
     let all = NodeSet::first(picture.report.servers());
     let shows_leaders = !leaders::transfers(&picture.whole_run).is_empty()
         && Finding::of(picture.params, &picture.report).period().is_none();
-    let is_tight =
-        pane.is_band && pane.area.w < WIDE_BAND_MIN && scene.names.is_empty() && !shows_leaders;
-    let mut timeline = Timeline::new(picture, (pane.area, is_tight), window, scene);
+    let timeline = Timeline::new(picture, (pane.area, pane.is_band), window, scene);
     let peers = all.iter().filter(|it| timeline.shares_connectivity(*it, server)).collect();
     let (network, modes) = (Row::Network(peers), Row::Modes(server));
-    timeline.is_brief = pane.is_band;
     match (shows_leaders, pane.is_band) {
         (true, true) => timeline.draw(&[Row::Leaders, modes], scene),
         (true, false) => timeline.draw(&[network, Row::Leaders, modes], scene),
@@ -152,31 +151,23 @@ pub fn draw_fault_bar(scene: &mut Scene, bar: Rect, color: Color, now_x: f32) {
 impl<'a> Timeline<'a> {
     fn new(
         picture: &'a Picture<'a>,
-        (area, has_short_names): (Rect, bool),
+        (area, is_brief): (Rect, bool),
         (from, to): (Time, Time),
         scene: &Scene,
     ) -> Self {
-        let text = scene.typography().label.anchor(scene::Anchor::Start);
-        let name_width = if has_short_names {
-            text_width(tr!("short for network" => "Net"), text.font) + 8.0
-        } else {
-            NAME_WIDTH * text.font.size
-        };
-        let [_, plot, _] = area.columns([Fixed(name_width), Share(1.0), Fixed(8.0)], 0.0);
-        let [rect, _] = plot.rows([Share(1.0), Fixed(AXIS_HEIGHT)], 0.0);
+        let mut text = scene.typography().label.anchor(scene::Anchor::Start);
+        if is_brief && area.w >= WIDE_BAND_MIN {
+            text.font.size = 15.0;
+        }
+        let name_width = NAME_WIDTH * text.font.size;
+        let [_, plot, _] = area.columns([Fixed(name_width), Share(1.0), Fixed(2.0)], 0.0);
+        let footer = if is_brief { DELAY_SHARE * area.h } else { AXIS_HEIGHT };
+        let [rect, _] = plot.rows([Share(1.0), Fixed(footer)], 0.0);
         let lanes = Lanes { rect, count: 1, from_us: from.as_us(), to_us: to.as_us() };
         let of_server = |server| periods::connectivity(&picture.whole_run, server, to);
         let connectivity =
             NodeSet::first(picture.report.servers()).iter().flat_map(of_server).collect();
-        Self {
-            picture,
-            lanes,
-            connectivity,
-            breakers: Vec::new(),
-            text,
-            name_width,
-            is_brief: false,
-        }
+        Self { picture, lanes, connectivity, breakers: Vec::new(), text, name_width, is_brief }
     }
 
     fn now_x(&self) -> f32 {
@@ -195,13 +186,20 @@ impl<'a> Timeline<'a> {
         let rect = self.lanes.rect;
         let area = rect.centered(rect.w, rows.len() as f32 * ROW_HEIGHT_MAX).inset(0.0, 3.0);
         let now = Point::new(self.now_x(), rect.bottom());
+        if let [.., Row::Modes(server)] = *rows
+            && self.is_brief
+        {
+            self.measure_wrong_modes(scene, area.row(rows.len() - 1, rows.len(), ROW_GAP), server);
+        }
         // This label takes the place of a tick's.
         let style = TextStyle::new(13.0).bold().middle();
         let x_max = scene.bounds().right() - text_width(tr!("now"), style.font) / 2.0 - 1.0;
         let at = Point::new(now.x.min(x_max), now.y + 14.0);
         let label = try_fit(scene, scene.bounds(), at, &[tr!("now")], style);
         scene.reserved.extend(label.map(|it| it.inset(-NOW_MARGIN, 0.0)));
-        bars::draw_axis(scene, &self.lanes);
+        if !self.is_brief {
+            bars::draw_axis(scene, &self.lanes);
+        }
         for (index, row) in rows.iter().enumerate() {
             let rect = area.row(index, rows.len(), ROW_GAP);
             match *row {
@@ -382,14 +380,15 @@ impl<'a> Timeline<'a> {
             let ((period, first), (_, last)) = (bars[0], bars[bars.len() - 1]);
             draw_mode_bar(scene, first.union(last), period.displayed_mode(), period.is_wrong());
         }
-        if self.is_brief {
-            self.label_wrong_modes(scene, row, server);
-        }
         for (period, bar) in spans {
             let mode = period.displayed_mode();
-            if !period.is_wrong() {
-                let (title, policy) =
-                    (periods::title(period.mode as usize), self.picture.params.policy);
+            let (title, policy) =
+                (periods::title(period.mode as usize), self.picture.params.policy);
+            if period.is_wrong() {
+                let still = if period.mode == Mode::Target { tr!("still Normal") } else { "" };
+                let style = self.text.bold().color(scene::tokens::text_on(Color::Red));
+                bars::label(scene, bar, &[still, title], style);
+            } else {
                 bars::label(scene, bar, &[title], self.text);
                 let label = tr!(
                     "{mode}: {promise}",

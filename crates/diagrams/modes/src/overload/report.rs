@@ -127,31 +127,42 @@ fn retries_sustain_overload(params: &Load, samples: &[Sample]) -> bool {
 }
 
 /// Returns the title of a result in which requests fail, and the first sentence about it.
-fn failure(params: &Load, samples: &[Sample]) -> (&'static str, String) {
+fn failure(params: &Load, samples: &[Sample]) -> (Headline, String) {
     let last = &samples[samples.len() - 1];
+    let titled = |title| Headline::new(Tone::Violated, title, "");
     let capacity = number::decimal(sample::effective_capacity(samples, params), 0);
     let is_storm = params.order == QueueOrder::Oldest
         && last.has_backlog(params)
         && last.total(Total::Retried) > 0
         && retries_sustain_overload(params, samples);
     match last.outage_end {
-        _ if sample::has_collapsed(samples, params) => {
-            (tr!("Capacity collapsed"), tr!("Contention cut the capacity to {capacity}/s."))
-        }
+        _ if sample::has_collapsed(samples, params) => (
+            titled(tr!("Capacity collapsed")).plainly(tr!("The server slowed down")),
+            tr!("Contention cut the capacity to {capacity}/s."),
+        ),
         _ if sample::is_overloaded(samples, params) => {
             let load = number::decimal(sample::offered_load(samples, params), 0);
-            (tr!("Overloaded"), tr!("The load is {load}/s, and the capacity {capacity}/s."))
+            (
+                titled(tr!("Overloaded")).plainly(tr!("Too many requests arrive")),
+                tr!("The load is {load}/s, and the capacity {capacity}/s."),
+            )
         }
         Some(end) if is_storm && params.breaker == ClientBreaker::None => {
             let since = number::duration((last.at - end).as_us());
-            (tr!("Metastable failure"), tr!("The outage ended {since} ago."))
+            (
+                titled(tr!("Metastable failure")).plainly(tr!("Retries prolong the outage")),
+                tr!("The outage ended {since} ago."),
+            )
         }
-        _ if is_storm => (tr!("Retry storm"), describe_queue(last)),
+        _ if is_storm => (
+            titled(tr!("Retry storm")).plainly(tr!("Retries flood the server")),
+            describe_queue(last),
+        ),
         // The queue's present length says nothing about the moments at which it was full.
         _ if sample::has_recent(samples, Total::Rejected) => {
-            (tr!("Requests fail"), tr!("The queue limit is {limit}.", limit = params.queue))
+            (titled(tr!("Requests fail")), tr!("The queue limit is {limit}.", limit = params.queue))
         }
-        _ => (tr!("Requests fail"), describe_queue(last)),
+        _ => (titled(tr!("Requests fail")), describe_queue(last)),
     }
 }
 
@@ -179,8 +190,9 @@ pub fn headline(finding: Finding, run: &LoadRun, now: Time) -> Headline {
             sentences(tr!("No new requests arrive."), &queue),
         ),
         Finding::Failing => {
-            let (title, state) = failure(params, samples);
-            (Tone::Violated, title, sentences(&state, &rates))
+            let (headline, state) = failure(params, samples);
+            let sentence = sentences(&state, &rates);
+            return Headline { sentence, ..headline }.explained_by(SERVING.0);
         }
         Finding::NoAnswer => {
             let sentence = tr!("No request has succeeded in the last second.");

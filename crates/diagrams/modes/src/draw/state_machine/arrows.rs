@@ -4,7 +4,6 @@ use super::StateMachine;
 use super::labels::{FROM_DEGRADED, FROM_FLOOR, RELAPSE, TO_DEGRADED, TO_FLOOR, TO_NORMAL};
 use crate::diagram::duration_text;
 use crate::params::Policy;
-use crate::periods::{DEGRADED, Floor, NORMAL, RECOVERY};
 use crate::target::ModesTarget;
 use diagram_kit::parts::label::try_fit;
 use diagram_kit::state_diagram::draw_arrow;
@@ -71,71 +70,52 @@ impl StateMachine<'_> {
         let lower = self.gap(boxes.degraded[0], boxes.recovery);
         let time = unbroken_duration(params.detection);
         let lost = [&*tr!("no majority for {time}"), tr!("timeout")];
-        self.draw_fork(scene, upper, (NORMAL, DEGRADED), (&TO_DEGRADED, &lost));
+        self.draw_fork(scene, upper, (&TO_DEGRADED, &lost));
         let regained = [tr!("hears a majority"), tr!("majority")];
         if params.skips_recovery() {
-            self.draw_returns(scene, upper, (DEGRADED, NORMAL), (&FROM_DEGRADED, &regained));
+            self.draw_returns(scene, upper, (&FROM_DEGRADED, &regained));
         } else {
-            self.draw_fork(scene, lower, (DEGRADED, RECOVERY), (&FROM_DEGRADED, &regained));
+            self.draw_fork(scene, lower, (&FROM_DEGRADED, &regained));
             let lost_again = [tr!("loses the majority"), tr!("timeout")];
-            self.draw_returns(scene, lower, (RECOVERY, DEGRADED), (&RELAPSE, &lost_again));
+            self.draw_returns(scene, lower, (&RELAPSE, &lost_again));
             self.draw_end_of_recovery(scene);
         }
-        let Some(floor) = self.floor else { return };
         let (top, middle) = (self.gap(boxes.floor, boxes.normal), boxes.normal.center().x);
         let (left, right) = (middle - PAIR_GAP / 2.0, middle + PAIR_GAP / 2.0);
-        let is_reached = floor == Floor::Reached;
         let fall = [tr!("no side has a majority"), tr!("no majority anywhere")];
-        self.draw_arrow(scene, &top.up(left), is_reached, fall[0]);
-        self.draw_evidence(scene, top.beside(left, true), is_reached, (&TO_FLOOR, &fall));
+        draw_transition(scene, &top.up(left), fall[0]);
+        draw_evidence(scene, top.beside(left, true), (&TO_FLOOR, &fall));
         let rise = [tr!("a majority recovers")];
-        self.draw_arrow(scene, &top.down(right), false, rise[0]);
-        self.draw_evidence(scene, top.beside(right, false), false, (&FROM_FLOOR, &rise));
+        draw_transition(scene, &top.down(right), rise[0]);
+        draw_evidence(scene, top.beside(right, false), (&FROM_FLOOR, &rise));
     }
 
     /// Draws an arrow down on each side. They share their label, because the policy is no evidence.
-    fn draw_fork(
-        &self,
-        scene: &mut Scene,
-        gap: Gap,
-        modes: (usize, usize),
-        evidence: Evidence<'_>,
-    ) {
-        let (is_latest, used) = (modes == self.latest, self.picture.params.policy);
+    fn draw_fork(&self, scene: &mut Scene, gap: Gap, evidence: Evidence<'_>) {
         let [left, right] = [Policy::Cp, Policy::Ap].map(|policy| {
             let x = self.x(policy, self.boxes.spread);
-            self.draw_arrow(scene, &gap.down(x), is_latest && policy == used, evidence.1[0]);
+            draw_transition(scene, &gap.down(x), evidence.1[0]);
             x
         });
         let mut room = gap.between(left, right);
         let (note, style) = (tr!("CP or AP by design"), scene.typography().note);
         let line = style.font.line_height();
         let height = line + style.font.wrapped_height(evidence.1[0], room.w);
-        let has_note = self.is_alone && modes.0 == NORMAL && evidence.0.renamed(scene).is_none();
+        let has_note = *evidence.0 == TO_DEGRADED && evidence.0.renamed(scene).is_none();
         if has_note && height <= room.h && text_width(note, style.font) <= room.w {
             let below;
             (room, below) = room.centered(room.w, height).split_top(height - line);
             try_fit(scene, gap.between(left - 3.0, right + 3.0), below.center(), &[note], style);
         }
-        self.draw_evidence(scene, (room, Anchor::Middle), is_latest, evidence);
+        draw_evidence(scene, (room, Anchor::Middle), evidence);
     }
 
-    /// Draws the arrows up, outside those of a fork. Beside the stage, the unused policy has none.
-    fn draw_returns(
-        &self,
-        scene: &mut Scene,
-        gap: Gap,
-        modes: (usize, usize),
-        evidence: Evidence<'_>,
-    ) {
+    /// Draws the arrows up, outside those of a fork.
+    fn draw_returns(&self, scene: &mut Scene, gap: Gap, evidence: Evidence<'_>) {
         for policy in [Policy::Cp, Policy::Ap] {
-            let is_used = policy == self.picture.params.policy;
-            if is_used || self.is_alone {
-                let x = self.x(policy, self.boxes.spread + PAIR_GAP);
-                let is_latest = is_used && modes == self.latest;
-                self.draw_arrow(scene, &gap.up(x), is_latest, evidence.1[0]);
-                self.draw_evidence(scene, gap.beside(x, policy == Policy::Cp), is_latest, evidence);
-            }
+            let x = self.x(policy, self.boxes.spread + PAIR_GAP);
+            draw_transition(scene, &gap.up(x), evidence.1[0]);
+            draw_evidence(scene, gap.beside(x, policy == Policy::Cp), evidence);
         }
     }
 
@@ -150,41 +130,21 @@ impl StateMachine<'_> {
         let (from, to, x) = (boxes.recovery, boxes.normal, boxes.area.right() - 1.0);
         let (low, high) = (from.bottom() - 5.0, to.center().y + 4.0);
         let corners = [(from.right(), low), (x, low), (x, high), (to.right(), high)];
-        let is_latest = self.latest == (RECOVERY, NORMAL);
-        self.draw_arrow(scene, &corners.map(|(x, y)| Point::new(x, y)), is_latest, &long);
+        draw_transition(scene, &corners.map(|(x, y)| Point::new(x, y)), &long);
         let room = Gap(Rect { h: low - from.y, ..from }).between(from.right() - 2.0, x + 2.0);
         let is_both = params.catches_up && params.hold > Time::ZERO;
         let medium = if is_both { tr!("caught up and stable") } else { "" };
-        self.draw_evidence(
-            scene,
-            (room, Anchor::Middle),
-            is_latest,
-            (&TO_NORMAL, &[&long, medium, short]),
-        );
+        draw_evidence(scene, (room, Anchor::Middle), (&TO_NORMAL, &[&long, medium, short]));
     }
+}
 
-    fn draw_arrow(&self, scene: &mut Scene, corners: &[Point], is_latest: bool, trigger: &str) {
-        let color = match (self.is_alone, is_latest) {
-            (false, true) => Color::Ink,
-            (false, false) => Color::Line,
-            (true, _) => Color::Muted,
-        };
-        draw_arrow(scene, corners, color);
-        let [tail, tip] = [corners[0], corners[1]].map(|at| Rect::around(at, 4.0, 4.0));
-        let label = tr!("Change of mode: {trigger}");
-        scene.add_hit(Hit::pointer_only(ModesTarget::Trigger, label, tail.union(tip)));
-    }
+fn draw_transition(scene: &mut Scene, corners: &[Point], trigger: &str) {
+    draw_arrow(scene, corners, Color::Muted);
+    let [tail, tip] = [corners[0], corners[1]].map(|at| Rect::around(at, 4.0, 4.0));
+    let label = tr!("Change of mode: {trigger}");
+    scene.add_hit(Hit::pointer_only(ModesTarget::Trigger, label, tail.union(tip)));
+}
 
-    fn draw_evidence(
-        &self,
-        scene: &mut Scene,
-        (room, anchor): (Rect, Anchor),
-        is_latest: bool,
-        evidence: Evidence<'_>,
-    ) {
-        let style = scene.typography().label.anchor(anchor);
-        if self.is_alone || is_latest {
-            draw_wordings(scene, room, evidence, if self.is_alone { style } else { style.bold() });
-        }
-    }
+fn draw_evidence(scene: &mut Scene, (room, anchor): (Rect, Anchor), evidence: Evidence<'_>) {
+    draw_wordings(scene, room, evidence, scene.typography().label.anchor(anchor));
 }

@@ -14,13 +14,18 @@ use scene::{Color, Point, Rect, Scene, Style, TextStyle};
 
 /// The smallest width of the bar of a false alarm.
 const MARK_WIDTH: f32 = 3.0;
+/// The height of the bracket below a bar.
+const BRACKET_HEIGHT: f32 = 6.0;
+/// The space beside a bracket's label that other labels leave free.
+const LABEL_MARGIN: f32 = 12.0;
+/// The sizes of a bracket's label as multiples of the timeline's text, largest first.
+const LABEL_SCALES: [f32; 3] = [1.6, 1.3, 1.0];
 
 impl Timeline<'_> {
-    /// Labels the latest period in which a replica was unaware, and its latest false alarm, in the
-    /// row of its modes. A label beside its bar would seem to describe another mode.
-    pub(super) fn label_wrong_modes(&self, scene: &mut Scene, row: Rect, server: NodeId) {
+    /// Measures the latest period in which a replica was unaware, and marks its latest false alarm,
+    /// below the row of its modes.
+    pub(super) fn measure_wrong_modes(&self, scene: &mut Scene, row: Rect, server: NodeId) {
         let Picture { params, report, periods: all, .. } = self.picture;
-        let inside = self.text.bold().color(scene::tokens::text_on(Color::Red));
         // A false alarm can end at the instant at which it began.
         let bar_of = |it: ModePeriod| {
             bars::span(&self.lanes, row, it.start, it.end.max(it.start + Time::us(1)))
@@ -33,26 +38,36 @@ impl Timeline<'_> {
             && let Some(bar) = bar_of(period)
         {
             let delay = duration_text(period.length());
-            bars::label(scene, bar, &[&tr!("unaware for {delay}"), tr!("unaware"), &delay], inside);
+            self.draw_bracket(scene, bar, &[&tr!("unaware for {delay}"), tr!("unaware")]);
         }
         let alarms = fault::false_alarms(report, all, params.detection).into_iter();
         let alarm = alarms.filter(|it| it.server == server).max_by_key(|it| it.start);
-        if let Some(bar) = alarm.and_then(bar_of)
-            && !bars::label(scene, bar, &[tr!("false alarm")], inside)
-        {
-            self.label_short_alarm(scene, row, bar);
+        if let Some(bar) = alarm.and_then(bar_of) {
+            let mark = Rect::around(bar.center(), bar.w.max(MARK_WIDTH) / 2.0, bar.h / 2.0);
+            draw_mode_bar(scene, mark, periods::DEGRADED, true);
+            self.draw_bracket(scene, mark, &[tr!("false alarm")]);
         }
     }
 
-    /// Writes the label of a false alarm above its bar, where the working network leaves room.
-    fn label_short_alarm(&self, scene: &mut Scene, row: Rect, bar: Rect) {
-        let mark = Rect::around(bar.center(), bar.w.max(MARK_WIDTH) / 2.0, bar.h / 2.0);
-        draw_mode_bar(scene, mark, periods::DEGRADED, true);
-        let (text, style) = (tr!("false alarm"), self.text.bold().color(Color::Red).middle());
-        let half = text_width(text, style.font) / 2.0 + 3.0;
-        let x = bar.center().x.min(self.now_x() - half).max(row.x + half);
-        let above = Rect { y: row.y - row.h - ROW_GAP, ..row };
-        try_fit(scene, above, Point::new(x, above.center().y), &[text], style);
+    /// Draws a bracket below a bar, with the largest label that fits.
+    fn draw_bracket(&self, scene: &mut Scene, bar: Rect, wordings: &[&str]) {
+        let (bounds, top) = (scene.bounds(), bar.bottom() + ROW_GAP);
+        let y = top + BRACKET_HEIGHT;
+        let mut fits = |text: &str, scale: f32| {
+            let style = TextStyle::new(scale * self.text.font.size).bold().middle();
+            let half = text_width(text, style.font) / 2.0 + 2.0;
+            let x = bar.center().x.min(bounds.right() - half).max(bounds.x + half);
+            let at = Point::new(x, y + 3.0 + 0.6 * style.font.size);
+            let label = try_fit(scene, bounds, at, &[text], style.color(Color::Red));
+            scene.reserved.extend(label.map(|it| it.inset(-LABEL_MARGIN, 0.0)));
+            label.is_some()
+        };
+        if wordings.iter().any(|text| LABEL_SCALES.iter().any(|scale| fits(text, *scale))) {
+            let bar = Rect::around(bar.center(), bar.w.max(BRACKET_HEIGHT) / 2.0, 0.0);
+            let corners = [(bar.x, top), (bar.x, y), (bar.right(), y), (bar.right(), top)];
+            let corners = corners.map(|(x, y)| Point::new(x, y));
+            scene.path().polyline(corners).draw(Style::stroke(Color::Red, 2.0));
+        }
     }
 
     /// Marks the latest period in which a replica was cut off but in normal mode, or else its
