@@ -8,7 +8,7 @@ use super::lattice::Axis;
 use super::target::ChainTarget;
 use diagram_kit::parts::text;
 use i18n::tr;
-use machine::{NodeId, Ratio};
+use machine::{NodeId, Ratio, Time};
 use protocols::store::client::{Key, Value};
 use protocols::store::services::{Flag, Role, Services, State};
 use scene::{Hit, Rect};
@@ -44,6 +44,7 @@ impl Canvas<'_> {
         let both = |long: &str, short: &str| [long.to_owned(), short.to_owned()];
         let mut phrases = Vec::new();
         match service.role {
+            Role::Cache(Time::ZERO) => phrases.push([tr!("cache" => "off"); 2].map(str::to_owned)),
             Role::Cache(lifetime) => {
                 let lifetime = scene::number::duration(lifetime.as_us());
                 phrases.push([tr!("caches for {lifetime}"), lifetime]);

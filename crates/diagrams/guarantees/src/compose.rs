@@ -14,6 +14,8 @@ use super::lattice::{
 };
 use super::params::{ConsistencyLevel, Params, WritePolicy};
 use super::worst_case;
+use diagram_kit::parts::text::attributes;
+use i18n::tr;
 use machine::{NodeId, Ratio, Time};
 use protocols::store::client::Key;
 use protocols::store::levels::{Level, Levels};
@@ -48,6 +50,21 @@ pub struct Composition {
 }
 
 impl Composition {
+    /// Returns true if any store offers a guarantee.
+    pub(super) fn offers(&self, axis: Axis) -> bool {
+        self.offered[axis] > 0
+    }
+
+    /// Lists a vector's levels of the guarantees that the stores offer.
+    pub(super) fn describe(&self, vector: Vector) -> String {
+        let part = |axis: Axis| {
+            let (name, level) = (axis.label(), axis.text(vector[axis]));
+            tr!("guarantee and its level" => "{name} {level}")
+        };
+        let parts: Vec<_> = Axis::ALL.into_iter().filter(|it| self.offers(*it)).map(part).collect();
+        attributes(&parts.iter().map(String::as_str).collect::<Vec<_>>())
+    }
+
     /// Applies the rule for several stores. `forwards_tokens` is true if all forward session
     /// tokens.
     fn span_stores(&mut self, forwards_tokens: bool) {

@@ -6,7 +6,6 @@
 
 use super::chain::ServiceKind;
 use super::compose::{Composition, Graph};
-use super::edit::Tool;
 use super::finding::ChainOutcome;
 use super::holdings::Holdings;
 use super::lattice::{Axis, CAUSAL};
@@ -268,11 +267,6 @@ impl ClusterDiagram for Guarantees {
             None if target.is_empty() => Some(graph.figure_menu()),
             Some(ChainTarget::Service(index)) => graph.service_menu(index),
             Some(ChainTarget::Insert(index)) => graph.insert_menu(index),
-            Some(ChainTarget::Remove(index)) => {
-                graph.chain.apply(Tool::Remove, index).map(|action| {
-                    vec![MenuItem::direct(action, Tool::Remove.menu_label(&graph.noun(index)))]
-                })
-            }
             Some(ChainTarget::Row(axis)) => self.counterexample(params, axis),
             _ => None,
         };

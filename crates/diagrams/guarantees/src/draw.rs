@@ -10,7 +10,7 @@ use super::{ViewId, ages, trips};
 use diagram_kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
-use scene::{Color, Point, Rect, Scene, Shape, Style, TextStyle};
+use scene::{Color, Point, Rect, Scene, Shape, Style};
 use store_kit::cluster::shared_view::MESSAGES;
 use store_kit::cluster::{DrawContext, Narrator};
 
@@ -20,8 +20,8 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("lifetime", tr!(const "time left until a cached value expires"), |scene| {
         diagram_kit::cast::timer(scene, (MIDDLE, 2.5), 0.7, Color::Yellow);
     }),
-    symbol("edit", tr!(const "button: + inserts a service, − removes one"), |scene| {
-        scene.text_middle(MIDDLE, "+", TextStyle::new(13.0).middle().muted());
+    symbol("edit", tr!(const "button that inserts a service"), |scene| {
+        super::services::draw_plus(scene, MIDDLE);
     }),
     symbol("preserved", tr!(const "guarantee preserved"), |scene| {
         Preservation::Preserved.draw(scene, MIDDLE);
@@ -31,9 +31,6 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     }),
     symbol("forfeited", tr!(const "guarantee lost"), |scene| {
         Preservation::Lost.draw(scene, MIDDLE);
-    }),
-    symbol("free", tr!(const "guarantee that no store offers"), |scene| {
-        Preservation::NotOffered.draw(scene, MIDDLE);
     }),
 ];
 
@@ -47,14 +44,12 @@ pub enum Preservation {
     Preserved,
     Degraded,
     Lost,
-    NotOffered,
 }
 
 impl Preservation {
     /// Compares the value that the stores offer with the value that is left.
     pub fn of(offered: u32, remaining: u32, axis: Axis) -> Self {
         match (offered, remaining) {
-            (0, _) => Self::NotOffered,
             (_, 0) => Self::Lost,
             _ if axis.at_most(offered, remaining) => Self::Preserved,
             _ => Self::Degraded,
@@ -67,7 +62,6 @@ impl Preservation {
             Self::Preserved => "preserved",
             Self::Degraded => "degraded",
             Self::Lost => "forfeited",
-            Self::NotOffered => "free",
         }
     }
 
@@ -76,7 +70,6 @@ impl Preservation {
         match self {
             Self::Preserved => check_or_cross(scene, at, true),
             Self::Lost => check_or_cross(scene, at, false),
-            Self::NotOffered => scene.mark(at, Shape::Circle, 1.5, Style::fill(Color::Gray)),
             Self::Degraded => {
                 let yellow = Style::fill(Color::Yellow).outlined(Color::Ink, 1.0);
                 scene.mark(at, Shape::TriangleDown, 4.5, yellow);

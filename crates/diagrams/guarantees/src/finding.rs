@@ -134,6 +134,7 @@ impl<'a> ChainOutcome<'a> {
                 tr!("The rules predict a guarantee of {name}, but the chain violated it at {at} \
                      s.");
             return Headline::new(Tone::Violated, tr!("Composed guarantee violated"), sentence)
+                .plainly(tr!("The chain broke a promise"))
                 .explained_by(COMPOSED.0);
         }
         let bound = axis.text(self.composition.upper_bound[axis]);
@@ -156,6 +157,7 @@ impl<'a> ChainOutcome<'a> {
                       {at} s."),
         };
         Headline::new(Tone::Violated, tr!("Weaker than any one service"), sentence)
+            .plainly(tr!("The chain broke a promise"))
             .explained_by(UPPER_BOUND.0)
     }
 
@@ -167,46 +169,42 @@ impl<'a> ChainOutcome<'a> {
     ) -> Headline {
         let (composition, report) = (self.composition, &self.at.report);
         let (answered, begun) = (report.shown_total().answered, report.shown_total().begun());
-        let offers = |axis| composition.offered[axis] > 0;
-        let total = Axis::ALL.into_iter().filter(|axis| offers(*axis)).count();
-        let not_offered = match (offers(Axis::Order), offers(Axis::Recency)) {
-            (true, true) => "",
-            (true, false) => tr!("The store does not guarantee recency at all."),
-            (false, true) => tr!("The store does not guarantee order at all."),
-            (false, false) => tr!("The store does not guarantee order or recency at all."),
-        };
+        let total = Axis::ALL.into_iter().filter(|axis| composition.offers(*axis)).count();
         let answers = tr!("It answered {answered} of {count} request."
             | "It answered {answered} of {count} requests." % begun);
-        let after = |first| report.noting_open_requests(sentences(first, &answers));
-        let offers_both = offers(Axis::Order) && offers(Axis::Recency);
-        let sentence =
-            match (stale.map(|(age, _)| (age, number::duration(age.as_us()))), offers_both) {
-                (Some((_, age)), _) if missed_own_write => {
-                    tr!("A client missed its own write, and a read was at least {age} stale.")
-                }
-                (Some((Time::ZERO, _)), true) => {
-                    tr!("A client read a value that had been overwritten just before.").to_owned()
-                }
-                (Some((_, age)), true) => {
-                    tr!("A client read a value that had been overwritten at least {age} earlier.")
-                }
-                (Some((_, age)), false) => {
-                    sentences(not_offered, &tr!("A read was at least {age} stale."))
-                }
-                (None, true) => report.noting_open_requests(tr!(
-                    "No read was stale, and {answered} of {count} request was answered."
-                        | "No read was stale, and {answered} of {count} requests were answered."
-                            % begun
-                )),
-                (None, false) => after(not_offered),
-            };
+        let sentence = match stale.map(|(age, _)| (age, number::duration(age.as_us()))) {
+            Some((_, age)) if missed_own_write => {
+                tr!("A client missed its own write, and a read was at least {age} stale.")
+            }
+            Some((_, age)) if !composition.offers(Axis::Recency) => sentences(
+                &tr!("A read was at least {age} stale."),
+                tr!("The store itself allows stale reads."),
+            ),
+            Some((Time::ZERO, _)) => {
+                tr!("A client read a value that had been overwritten just before.").to_owned()
+            }
+            Some((_, age)) => {
+                tr!("A client read a value that had been overwritten at least {age} earlier.")
+            }
+            None => report.noting_open_requests(tr!(
+                "No read was stale, and {answered} of {count} request was answered."
+                    | "No read was stale, and {answered} of {count} requests were answered."
+                        % begun
+            )),
+        };
         let title = tr!("{count} of {total} guarantees survives"
             | "{count} of {total} guarantees survive" % kept);
         // No store offers both visibility and the strongest order, so this is the best result.
-        if kept + 1 == Axis::ALL.len() && !offers(Axis::Visibility) {
-            let loss = tr!("The chain loses no guarantee, but the store lacks visibility.");
-            return Headline::new(Tone::Holds, title, after(loss)).explained_by(COMPOSED.0);
+        if kept + 1 == Axis::ALL.len() && !composition.offers(Axis::Visibility) {
+            let intact = sentences(tr!("The chain loses no guarantee."), &answers);
+            let headline = Headline::new(Tone::Holds, title, report.noting_open_requests(intact));
+            return headline.plainly(tr!("Nothing was weakened")).explained_by(COMPOSED.0);
         }
+        let plain = match stale {
+            Some(_) => tr!("A read was stale"),
+            None if report.shown_total().failed() > 0 => tr!("A request failed"),
+            None => tr!("No read was stale"),
+        };
         let (tone, verdict) = if missed_own_write {
             (Tone::Violated, OWN_WRITES.0)
         } else if composition.offered[Axis::Order] == LINEARIZABLE
@@ -216,7 +214,7 @@ impl<'a> ChainOutcome<'a> {
         } else {
             (Tone::Measured, COMPOSED.0)
         };
-        Headline::new(tone, title, sentence).explained_by(verdict)
+        Headline::new(tone, title, sentence).plainly(plain).explained_by(verdict)
     }
 
     fn no_read_headline(&self) -> Headline {
@@ -312,6 +310,7 @@ impl Outcome for ChainOutcome<'_> {
                     tr!("Credentials expired"),
                     self.at.report.noting_open_requests(sentences(&rule, &answers)),
                 )
+                .plainly(tr!("A request was rejected"))
             }
         }
     }
@@ -370,17 +369,8 @@ impl Outcome for ChainOutcome<'_> {
     fn explanation(&self) -> Option<Explanation> {
         let ClusterAt { params, run, report } = &self.at;
         let request = &report.operations()[self.finding.failed_request()?];
-        let mut explanation = explain_failure(*params, run, report, request)
-            .or_else(|| explain_short_timeout(*params, run, report, request))?;
-        // The picture shows services, and not their replicas.
-        let mut settings = explanation.cure.iter().flat_map(|cure| &cure.settings);
-        if settings.any(|(key, _)| matches!(*key, "crash" | "down")) {
-            tr!(
-                "Crashes now hit the services. A request can fail while part of a service is down."
-            )
-            .clone_into(&mut explanation.cause);
-        }
-        Some(explanation)
+        explain_failure(*params, run, report, request)
+            .or_else(|| explain_short_timeout(*params, run, report, request))
     }
 
     fn caption(&self) -> String {

@@ -1,20 +1,21 @@
 //! The panes of the main picture: the services in a row, and the guarantees that change on the way through them.
 //!
-//! The stores are on the left and the clients on the right. Below the services, each guarantee has a
-//! *lane*, which is divided into *bands*: wide while the guarantee is intact, narrower once it is
-//! weakened, and absent once it is lost. A band ends below the service that changes its guarantee.
+//! The stores are on the left and the clients on the right. Below the services, each guarantee that
+//! changes has a *lane*, which is divided into *bands*: wide while the guarantee is intact, narrower
+//! once it is weakened, and absent once it is lost. A band ends below the service that changes its
+//! guarantee. The guarantees that the chain keeps share one last lane.
 
 use super::canvas::Canvas;
 use super::diagram::Guarantees;
 use super::draw::Preservation;
 use super::lattice::Axis;
 use super::layout::Layout;
-use super::result;
-use super::stages::not_offered;
+use super::result::{self, Shortfall};
 use super::summary;
 use super::target::ChainTarget;
 use super::traffic::draw_flights;
 use super::trips::Trip;
+use diagram_kit::parts::text::attributes;
 use figure::Pane;
 use figure::panes::{Place, SUMMARY};
 use i18n::tr;
@@ -29,8 +30,8 @@ const AXES: [Axis; 7] = {
 };
 
 const SMALL: TextStyle = TextStyle::new(13.0);
-/// The room that a band needs for a short phrase.
-const BAND_LABEL_WIDTH: f32 = 150.0;
+/// The largest height of a lane, with the gap to the next.
+const LANE_HEIGHT_MAX: f32 = 42.0;
 /// The room for the glyph before a label.
 const GLYPH_WIDTH: f32 = 24.0;
 
@@ -42,8 +43,9 @@ pub const PANES: &[Pane] = &[
     STAGE,
     Pane {
         place: Place::Below,
-        ..Pane::new("lanes", tr!(const "Guarantees"), (280.0, 140.0))
-            .about(tr!(const "Each guarantee has a lane, which narrows or ends at a service."))
+        ..Pane::new("lanes", tr!(const "Guarantees"), (280.0, 130.0)).about(
+            tr!(const "Each weakened guarantee has a lane, which narrows or ends at a service."),
+        )
     },
     Pane {
         is_default: false,
@@ -64,6 +66,38 @@ pub struct Lanes<'a> {
     pub trip: Option<&'a Trip<'a>>,
 }
 
+/// The guarantees that the stores offer, arranged in lanes.
+struct Rows {
+    area: Rect,
+    /// The guarantees that a service changes, or that the run has violated.
+    changed: Vec<(Axis, Option<Shortfall>)>,
+    kept: Vec<Axis>,
+}
+
+impl Rows {
+    fn row(&self, index: usize) -> Rect {
+        let count = self.changed.len() + usize::from(!self.kept.is_empty());
+        let h = (self.area.h / count.max(1) as f32).min(LANE_HEIGHT_MAX);
+        Rect { y: self.area.y + h * index as f32, h, ..self.area }
+    }
+
+    /// Joins each service to the last band that it ends.
+    fn draw_joints(&self, layout: &Layout, scene: &mut Scene) {
+        for (before, stage) in layout.stages.iter().zip(&layout.stages[1..]) {
+            let changed =
+                self.changed.iter().rposition(|(it, _)| before.vector[*it] != stage.vector[*it]);
+            if let Some((index, service)) = changed.zip(stage.services.last()) {
+                let (place, row) = (layout.place(*service), self.row(index));
+                // On a phone, the line would cross the labels of the lanes above.
+                let end = if layout.is_narrow { self.area.y } else { row.center().y };
+                let [from, to] =
+                    [place.label.bottom() + 2.0, end].map(|y| Point::new(place.center.x, y));
+                scene.line(from, to, Style::stroke(Color::Gray, 1.0).dashed().alpha(150));
+            }
+        }
+    }
+}
+
 impl Lanes<'_> {
     /// Draws the chosen panes.
     pub fn draw(&self, monitor: &ClusterMonitor, play: Playback<'_>, scene: &mut Scene) {
@@ -80,8 +114,9 @@ impl Lanes<'_> {
             } else if pane.id == SUMMARY {
                 summary::draw(self, scene);
             } else if let Some(layout) = &staged {
-                Self::draw_joints(layout, pane.area, scene);
-                self.draw_lanes(layout, pane.area, scene);
+                let rows = self.rows(layout, pane.area);
+                rows.draw_joints(layout, scene);
+                self.draw_lanes(layout, &rows, scene);
             } else {
                 // Without the stage, a heading names the service at which a band ends.
                 let (layout, (header, area)) =
@@ -94,69 +129,72 @@ impl Lanes<'_> {
                     let room = Rect { y: header.y, h: header.h, ..layout.column(index) };
                     scene.fit_text(room, &[&names.unwrap_or_default()], SMALL.bold().middle());
                 }
-                self.draw_lanes(&layout, area, scene);
+                self.draw_lanes(&layout, &self.rows(&layout, area), scene);
             }
         });
     }
 
-    /// Joins each service to the last band that it ends.
-    fn draw_joints(layout: &Layout, area: Rect, scene: &mut Scene) {
-        for (before, stage) in layout.stages.iter().zip(&layout.stages[1..]) {
-            let changed = AXES.iter().rposition(|it| before.vector[*it] != stage.vector[*it]);
-            if let Some((index, service)) = changed.zip(stage.services.last()) {
-                let (place, row) = (layout.place(*service), area.row(index, AXES.len(), 0.0));
-                // On a phone, the line would cross the labels of the lanes above.
-                let end = if layout.is_narrow { area.y } else { row.center().y };
-                let [from, to] =
-                    [place.label.bottom() + 2.0, end].map(|y| Point::new(place.center.x, y));
-                scene.line(from, to, Style::stroke(Color::Gray, 1.0).dashed().alpha(150));
+    fn rows(&self, layout: &Layout, area: Rect) -> Rows {
+        let whole = &self.canvas.composed[0];
+        let mut rows = Rows { area, changed: Vec::new(), kept: Vec::new() };
+        for axis in AXES.into_iter().filter(|it| whole.offers(*it)) {
+            let shortfall = result::shortfall(self.diagram, whole, self.report, axis);
+            let is_changed = layout.stages.iter().any(|it| it.vector[axis] != whole.offered[axis]);
+            if is_changed || shortfall.is_some() {
+                rows.changed.push((axis, shortfall));
+            } else {
+                rows.kept.push(axis);
             }
         }
+        rows
     }
 
-    fn draw_lanes(&self, layout: &Layout, area: Rect, scene: &mut Scene) {
-        for (index, axis) in AXES.into_iter().enumerate() {
-            self.draw_lane(layout, axis, area.row(index, AXES.len(), 0.0), scene);
+    fn draw_lanes(&self, layout: &Layout, rows: &Rows, scene: &mut Scene) {
+        for (index, (axis, shortfall)) in rows.changed.iter().enumerate() {
+            let lane = name_lane(layout, axis.title(), rows.row(index), scene);
+            self.draw_lane(layout, (*axis, shortfall.as_ref()), lane, scene);
         }
+        if rows.kept.is_empty() {
+            return;
+        }
+        let names = attributes(&rows.kept.iter().map(|it| it.label()).collect::<Vec<_>>());
+        let (title, row) = (tr!("guarantees" => "Kept"), rows.row(rows.changed.len()));
+        let named = tr!("{label}: {value}", label = title, value = names);
+        let text = if layout.is_narrow { &named } else { &names };
+        // A long list takes the room of the lanes that it replaces.
+        let room = layout.right - layout.services.x - 2.0 * GLYPH_WIDTH;
+        let height = layout.text.font.wrapped_height(text, room) + 10.0;
+        let row = Rect { h: row.h.max(height).min(rows.area.bottom() - row.y), ..row };
+        let lane = name_lane(layout, title, row, scene);
+        let band = draw_band(lane, Preservation::Preserved, true, scene);
+        Preservation::Preserved
+            .draw(scene, Point::new(band.x + GLYPH_WIDTH / 2.0, band.center().y));
+        scene.fit_text(band.split_left(GLYPH_WIDTH).1, &[text], layout.text);
+        scene.add_hit(Hit::pointer_only(ChainTarget::Kept, named, lane).symbol("preserved"));
     }
 
-    /// Draws a guarantee's name, its lane and any violation in the run.
-    fn draw_lane(&self, layout: &Layout, axis: Axis, row: Rect, scene: &mut Scene) {
-        let composition = &self.canvas.composed[0];
-        let lane = row.centered(row.w, (row.h * 0.88).min(36.0));
-        let (name_room, lane) = lane.split_left(layout.services.x - row.x);
-        if !layout.is_narrow {
-            scene.fit_text(name_room, &[axis.title()], layout.text.bold());
-        }
-        let shortfall = result::shortfall(self.diagram, composition, self.report, axis);
-        // A phone reports only a violation that the bands do not already predict.
-        let is_kept = axis.at_most(composition.offered[axis], composition.vector[axis]);
-        let has_note = shortfall.is_some() && (is_kept || !layout.is_narrow);
-        let brief = shortfall.map_or_default(|it| it.brief);
+    /// Draws a guarantee's lane, and a violation in the run that its bands do not predict.
+    fn draw_lane(
+        &self,
+        layout: &Layout,
+        (axis, shortfall): (Axis, Option<&Shortfall>),
+        lane: Rect,
+        scene: &mut Scene,
+    ) {
+        let whole = &self.canvas.composed[0];
+        let state = Preservation::of(whole.offered[axis], whole.vector[axis], axis);
+        let is_kept = matches!(state, Preservation::Preserved);
+        // The services' availability does not cover the faults of the network.
+        let note = shortfall.filter(|_| is_kept || axis == Axis::Availability && !layout.is_narrow);
+        let Some(Shortfall { brief, .. }) = note else {
+            return self.draw_bands(layout, axis, (lane, lane.right()), scene);
+        };
         // In the dark theme, red is illegible on a weakened band.
-        let state = Preservation::of(composition.offered[axis], composition.vector[axis], axis);
-        let colour = if let Preservation::Degraded = state { Color::Ink } else { Color::Red };
-        let (note, style) = (tr!("this run: {brief}"), SMALL.bold().color(colour));
-        let last_stage = layout.column(layout.stages.len() - 1).center();
-        let spare = lane.right() - last_stage.x;
-        let [long, short] = [&note, &brief].map(|it| text_width(it, style.font) + 20.0);
-        // The last band's own label matters more than the long wording.
-        let has_last_band = layout
-            .stages
-            .iter()
-            .rev()
-            .nth(1)
-            .is_some_and(|it| it.vector[axis] != composition.vector[axis]);
-        let note_width =
-            if has_last_band && long + BAND_LABEL_WIDTH > spare { short } else { long };
-        let note_width =
-            note_width.min(if has_last_band || layout.is_narrow { spare - 30.0 } else { spare });
-        let label_end = lane.right() - if has_note { note_width } else { 0.0 };
-        self.draw_bands(layout, axis, (lane, label_end), scene);
-        if has_note {
-            let room = Rect { x: label_end, w: (note_width - 18.0).max(0.0), ..lane };
-            scene.fit_text(room, &[&note, &brief], style.end());
-        }
+        let style = SMALL.bold().color(if is_kept { Color::Red } else { Color::Ink });
+        let width = text_width(brief, style.font) + 2.0;
+        let room = Rect { x: lane.right() - width - 18.0, w: width, ..lane };
+        self.draw_bands(layout, axis, (lane, room.x), scene);
+        scene.fit_text(room, &[brief], style.end());
     }
 
     /// Draws a lane, with labels that end before `label_end`. Consecutive stages with the same
@@ -179,9 +217,6 @@ impl Lanes<'_> {
             let rect = Rect { x, w: (end - x).max(0.0), ..lane };
             let state = Preservation::of(offered, value, axis);
             let (phrase, short) = match state {
-                Preservation::NotOffered => {
-                    (not_offered(axis).into(), tr!("guarantee" => "not offered").into())
-                }
                 Preservation::Lost => {
                     (group[0].describe(axis).0, tr!("guarantee" => "lost").into())
                 }
@@ -214,6 +249,15 @@ impl Lanes<'_> {
     }
 }
 
+/// Writes the name of a lane to its left, unless the picture is narrow. Returns the lane's area.
+fn name_lane(layout: &Layout, name: &str, row: Rect, scene: &mut Scene) -> Rect {
+    let (room, lane) = row.inset(0.0, row.h * 0.07).split_left(layout.services.x - row.x);
+    if !layout.is_narrow {
+        scene.fit_text(room, &[name], layout.text.bold());
+    }
+    lane
+}
+
 /// Labels a band with its glyph and the longest wording that fits. A short band has only one of
 /// the two.
 fn label_band(
@@ -242,7 +286,7 @@ fn label_band(
 /// clients.
 fn draw_band(rect: Rect, state: Preservation, is_last: bool, scene: &mut Scene) -> Rect {
     let (rect, tint, outline) = match state {
-        Preservation::Lost | Preservation::NotOffered => return rect,
+        Preservation::Lost => return rect,
         Preservation::Degraded => {
             let narrowed = rect.centered(rect.w, (rect.h * 0.8).max(18.0));
             (narrowed, Style::fill(Color::Yellow).alpha(110), Color::Muted)

@@ -3,7 +3,6 @@
 //! Six axes are totally ordered, and a larger number is a stronger guarantee. Scope is a bit set,
 //! and is ordered by inclusion.
 
-use diagram_kit::parts::text::attributes;
 use i18n::tr;
 use machine::{Ratio, Time};
 use scene::number;
@@ -172,16 +171,6 @@ impl Vector {
             self[axis] = if axis == Axis::Scope { a | b } else { a.max(b) };
         }
         self
-    }
-
-    /// Formats all components, with the names of their axes.
-    #[must_use]
-    pub fn text(self) -> String {
-        let parts = Axis::ALL.map(|axis| {
-            let (name, level) = (axis.label(), axis.text(self[axis]));
-            tr!("guarantee and its level" => "{name} {level}")
-        });
-        attributes(&parts.each_ref().map(String::as_str))
     }
 }
 

@@ -13,9 +13,10 @@ use scene::{Point, Rect, Scene, TextStyle};
 
 /// The width that a stage needs. If there is less, similar services share a stage.
 const STAGE_WIDTH_MIN: f32 = 84.0;
+/// The smallest width of a picture with large text.
+const LARGE_WIDTH_MIN: f32 = 800.0;
 /// The largest height of the services and the clients.
 const HEIGHT_MAX: f32 = 280.0;
-const BUTTONS_HEIGHT: f32 = 18.0;
 /// The height of the row of replicas on a phone.
 const STRIP_HEIGHT: f32 = 22.0;
 /// The room around a service for its timer.
@@ -75,7 +76,6 @@ pub struct Layout {
     pub clients: Vec<(NodeId, Rect)>,
     /// The area of the replicas. On a phone, it is a row that appears only if the run has a fault.
     pub replicas: Rect,
-    pub buttons: Rect,
     /// The right edge of the clients.
     pub right: f32,
     /// True if the left has no room for the replicas and for the names of the lanes.
@@ -85,16 +85,15 @@ pub struct Layout {
 impl Layout {
     /// Lays out the present pane.
     pub fn new(picture: &Lanes<'_>, scene: &Scene) -> Self {
-        let is_large = cast::fills_page(scene);
+        let is_large = scene.bounds().w >= LARGE_WIDTH_MIN;
         let (names, clients) = match (scene.is_narrow(), is_large) {
             (true, _) => (0.0, (scene.bounds().w * 0.245).min(84.0)),
-            (_, true) => (150.0, 150.0),
+            (_, true) => (130.0, 140.0),
             _ => (120.0, 116.0),
         };
         let area = scene.bounds().centered(scene.bounds().w, scene.bounds().h.min(HEIGHT_MAX));
         let has_strip = scene.is_narrow() && picture.report.record.first_fault.is_some();
-        let (strip, rest) = area.split_top(if has_strip { STRIP_HEIGHT } else { 0.0 });
-        let (buttons, top) = rest.split_top(if scene.print { 0.0 } else { BUTTONS_HEIGHT });
+        let (strip, top) = area.split_top(if has_strip { STRIP_HEIGHT } else { 0.0 });
         let [gutter, services, column] =
             top.columns([Fixed(names), Share(1.0), Fixed(clients)], 0.0);
         let stages_max = (services.w / STAGE_WIDTH_MIN) as usize;
@@ -126,7 +125,7 @@ impl Layout {
         let clients = ids.iter().enumerate().map(|(index, id)| (*id, room(index))).collect();
         let replicas = if scene.is_narrow() { strip } else { Rect { h: level, ..gutter } };
         let (right, is_narrow) = (area.right(), scene.is_narrow());
-        Self { stages, text, services, places, clients, replicas, buttons, right, is_narrow }
+        Self { stages, text, services, places, clients, replicas, right, is_narrow }
     }
 
     /// Returns the area of a stage.

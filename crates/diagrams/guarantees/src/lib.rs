@@ -81,7 +81,7 @@ pub static ENTRY: Entry = Entry {
     )),
     charted: Some("cache"),
     examples: include!("examples.in"),
-    controls: &["store", "cache", "lat", "loss", "crash"],
+    controls: &["cache", "store", "lat", "loss", "crash"],
     claims: &[diagram::UPPER_BOUND, diagram::COMPOSED, diagram::OWN_WRITES],
     views: VIEWS,
     panes: lanes::PANES,

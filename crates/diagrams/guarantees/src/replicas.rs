@@ -83,8 +83,7 @@ impl Lanes<'_> {
             self.fault_wordings(crashed.iter().filter(is_down).collect(), !losses.is_empty());
         let (title, nodes, note) = if scene.is_narrow() {
             let (title, rest) = area.split_left(70.0);
-            let (nodes, note) =
-                rest.split_left(rest.w * if faults[0].is_empty() { 1.0 } else { 0.65 });
+            let (nodes, note) = rest.split_left(rest.w * 0.65);
             (title, nodes, note)
         } else {
             let panel = area.centered(area.w, area.w + 2.0 * LINE_HEIGHT);

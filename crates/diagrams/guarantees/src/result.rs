@@ -83,7 +83,7 @@ pub fn count_kept(
     report: &ClusterReport<'_>,
 ) -> usize {
     let is_kept = |axis: &Axis| {
-        composition.offered[*axis] > 0
+        composition.offers(*axis)
             && axis.at_most(composition.offered[*axis], composition.vector[*axis])
             && shortfall(diagram, composition, report, *axis).is_none()
     };

@@ -1,9 +1,8 @@
-//! The services in the main picture, with their links and the buttons that add and remove them.
+//! The services in the main picture, with their links and the buttons that insert more.
 //!
 //! Every replica runs all services. The picture shows those of the latest reader's replica.
 
 use super::chain::ServiceKind;
-use super::edit::Tool;
 use super::lanes::Lanes;
 use super::layout::{Layout, Place, RING_GAP};
 use super::target::ChainTarget;
@@ -40,9 +39,24 @@ fn draw_forwarder(scene: &mut Scene, &Place { center, radius, .. }: &Place) {
     }
 }
 
+/// Draws the sign of the button that inserts a service.
+pub fn draw_plus(scene: &mut Scene, at: Point) {
+    let stroke = Style::stroke(Color::Gray, 1.0);
+    scene.circle(at, 7.0, stroke.filled(Color::Surface));
+    for (dx, dy) in [(3.5, 0.0), (0.0, 3.5)] {
+        scene.line(at.offset(-dx, -dy), at.offset(dx, dy), stroke);
+    }
+}
+
 impl Lanes<'_> {
     fn is_down(&self, replica: NodeId) -> bool {
         self.canvas.run.playhead().state(replica).is_none()
+    }
+
+    /// Returns two wordings of a replica's crash, which stops all its services.
+    fn down_wordings(&self, replica: NodeId) -> [String; 2] {
+        let name = self.report.name(replica);
+        [tr!("replica {name} is down"), tr!("{name} is down")]
     }
 
     /// Returns the replica whose services are shown: the one that received the latest read or,
@@ -76,31 +90,21 @@ impl Lanes<'_> {
                 scene.add_hit(self.canvas.service_hit(service, place.body().union(label)));
             }
             if let Some(&first) = stage.services.first().filter(|_| !scene.print) {
-                let Rect { y, h, .. } = layout.buttons;
-                self.draw_buttons(first, Rect { y, h, ..layout.column(index) }, scene);
+                let last = stage.services[stage.services.len() - 1];
+                let level = layout.place(first).center.lerp(layout.place(last).center, 0.5).y;
+                self.draw_button(first, Point::new(layout.column(index).right(), level), scene);
             }
         }
     }
 
-    /// Draws the buttons above a service and above its link, if their edits are possible. A
-    /// service without room for them has the same edits in its menu.
-    fn draw_buttons(&self, service: u8, row: Rect, scene: &mut Scene) {
-        let graph = self.canvas.graph;
-        let name = graph.noun(service);
-        let mut button = |target, sign: &str, label: String, x| {
-            let half_width = (row.w / 4.0).min(16.0);
-            let room = Rect::around(Point::new(x, row.center().y), half_width, 8.0);
-            scene.circle(room.center(), 7.5, Style::stroke(Color::Gray, 1.0));
-            scene.text_middle(room.center(), sign, NOTE.muted());
-            scene.add_hit(Hit::new(target, label, room).symbol("edit"));
-        };
-        if row.w >= 120.0 && graph.chain.apply(Tool::Remove, service).is_some() {
-            let label = tr!("Take {name} out of the chain");
-            button(ChainTarget::Remove(service), "−", label, row.center().x);
-        }
-        if graph.standalone.len() < SERVICES_MAX {
-            let label = tr!("Insert a service in front of {name}");
-            button(ChainTarget::Insert(service), "+", label, row.right());
+    /// Draws the button that inserts a service in front of another, unless the chain is full.
+    fn draw_button(&self, service: u8, at: Point, scene: &mut Scene) {
+        if self.canvas.graph.standalone.len() < SERVICES_MAX {
+            draw_plus(scene, at);
+            let name = self.canvas.graph.noun(service);
+            let (label, room) =
+                (tr!("Insert a service in front of {name}"), Rect::around(at, 12.0, 12.0));
+            scene.add_hit(Hit::new(ChainTarget::Insert(service), label, room).symbol("edit"));
         }
     }
 
@@ -135,6 +139,10 @@ impl Lanes<'_> {
         match self.canvas.graph.service(service).role {
             _ if held.is_none() && self.is_down(replica) => {
                 cast::node_body(scene, place.body(), &cast::Value::default(), Status::Crashed);
+                let notes = self.down_wordings(replica);
+                let (notes, style) =
+                    (notes.each_ref().map(String::as_str), NOTE.bold().color(Color::Red));
+                try_fit(scene, place.note.inset(0.0, -1.0), place.note.center(), &notes, style);
             }
             Role::Store(_) if held == Some(0) && self.is_recovering(service) => {
                 self.draw_holder(service, place, None, scene);
@@ -161,7 +169,10 @@ impl Lanes<'_> {
         let held = self.canvas.readable_value(self.canvas.run.playhead(), service, replica);
         let text = |value| crate::text::content(self.canvas.key(service), value);
         match self.canvas.graph.service(service).role {
-            _ if held.is_none() && self.is_down(replica) => tr!("crashed").to_owned(),
+            _ if held.is_none() && self.is_down(replica) => {
+                let [long, _] = self.down_wordings(replica);
+                long
+            }
             Role::Store(_) if held == Some(0) && self.is_recovering(service) => {
                 tr!("recovering").to_owned()
             }
@@ -261,6 +272,7 @@ impl Lanes<'_> {
                 );
                 [note, tr!("{time} left")]
             }
+            _ if lifetime == Time::ZERO => return,
             Some(_) => [tr!("expired").to_owned(), String::new()],
             None => [tr!("cache" => "empty").to_owned(), String::new()],
         };

@@ -71,15 +71,6 @@ pub fn stages(graph: &Graph, composed: &[Composition], stages_max: usize) -> Vec
     stages
 }
 
-/// Describes a guarantee that no store offers.
-pub fn not_offered(axis: Axis) -> &'static str {
-    match axis {
-        Axis::Scope => tr!("Not offered, so keys share no order"),
-        Axis::Visibility => tr!("Not offered, as it needs transactions"),
-        _ => tr!("Not offered by the store"),
-    }
-}
-
 impl Stage {
     /// Returns true if the combination of services has weakened a guarantee, and not one service.
     pub fn has_example(&self, axis: Axis) -> bool {
@@ -98,13 +89,13 @@ impl Stage {
                 &tr!("{amount} with valid credentials", amount = short)
             }
             (Axis::Availability, ..) if value == Ratio::ONE.as_ppm() => {
-                tr!("100%, barring faults or long delays")
+                tr!("100% at best")
             }
             (Axis::Availability, ..) => &tr!("{amount} available", amount = short),
             (_, 0, Some("retry")) => tr!("A retry can run twice"),
             (_, 0, Some("dual")) => tr!("The stores can disagree"),
             (Axis::Recency, 0, _) => tr!("No bound on staleness"),
-            (Axis::Recency, FRESH, _) => tr!("Reads are never stale"),
+            (Axis::Recency, FRESH, _) => tr!("Never stale"),
             (Axis::Recency, _, Some(_)) => &tr!("{amount} in total", amount = short),
             (Axis::Recency, ..) => &tr!("Up to {amount} stale", amount = short),
             (Axis::Auth, 0, _) => tr!("The identity is dropped"),
@@ -112,10 +103,10 @@ impl Stage {
             (Axis::Idempotence, ..) => tr!("A retry takes effect once"),
             (_, 0, Some(_)) => tr!("Does not span stores"),
             (Axis::Scope, 0, _) => tr!("No order across keys"),
-            (Axis::Scope, GLOBAL, _) => tr!("One order for all data"),
+            (Axis::Scope, GLOBAL, _) => tr!("Across all keys"),
             (Axis::Scope, RANGE, _) => tr!("Covers the keys of one store"),
             (Axis::Scope, ..) => tr!("Covers a transaction's keys"),
-            (Axis::Order, LINEARIZABLE, _) => tr!("Acts like a single copy"),
+            (Axis::Order, LINEARIZABLE, _) => tr!("Like a single copy"),
             (Axis::Order, CAUSAL, _) => tr!("Causal: no effect is seen before its cause"),
             (Axis::Order, 0, _) => tr!("No order is guaranteed"),
             (Axis::Visibility, 0, _) => tr!("Reads can mix snapshots"),

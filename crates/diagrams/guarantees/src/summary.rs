@@ -54,17 +54,22 @@ pub fn draw(picture: &Lanes<'_>, scene: &mut Scene) {
         (Color::Green, tr!("state of a guarantee" => "kept")),
         (Color::Yellow, tr!("state of a guarantee" => "weakened")),
         (Color::Red, tr!("state of a guarantee" => "lost")),
-        (Color::Gray, tr!("state of a guarantee" => "not offered")),
     ];
     summary::draw_key(scene, key, &colors);
     let (names, grid) = table.split_left(7.3 * text.label.font.size);
     let columns = services(picture, (grid.w / COLUMN_WIDTH_MIN) as usize - 1);
-    let row = |area: Rect, index| area.row(index, Axis::ALL.len() + 1, table.h * 0.012);
+    let axes: Vec<_> = Axis::ALL.into_iter().filter(|it| whole.offers(*it)).collect();
+    let row = |area: Rect, index| area.row(index, axes.len() + 1, table.h * 0.012);
     let column = |index| grid.column(index, columns.len() + 1, grid.w * 0.012);
-    for (index, axis) in Axis::ALL.into_iter().enumerate() {
+    for (index, &axis) in axes.iter().enumerate() {
         let style = text.label.anchor(Anchor::Start);
-        draw_wordings(scene, row(names, index + 1), (&LABELS[index], &[axis.title()]), style);
-        let target = ChainTarget::Row(index as u8);
+        draw_wordings(
+            scene,
+            row(names, index + 1),
+            (&LABELS[axis as usize], &[axis.title()]),
+            style,
+        );
+        let target = ChainTarget::Row(axis as u8);
         scene.add_hit(Hit::pointer_only(target, axis.title(), row(table, index + 1)));
     }
     let meet = (MEET.shown(scene), whole.upper_bound);
@@ -74,7 +79,7 @@ pub fn draw(picture: &Lanes<'_>, scene: &mut Scene) {
             Some(label) => draw_wordings(scene, heading, (label, &[name]), text.label.bold()),
             None => scene.fit_text(heading, &[name], text.label.bold()),
         };
-        for (number, axis) in (1..).zip(Axis::ALL) {
+        for (number, &axis) in (1..).zip(&axes) {
             let state = Preservation::of(whole.offered[axis], vector[axis], axis);
             draw_cell(row(column(index), number), (axis, vector[axis]), state, is_meet, scene);
         }
@@ -107,7 +112,6 @@ fn draw_cell(
         Preservation::Preserved => Color::Green,
         Preservation::Degraded => Color::Yellow,
         Preservation::Lost => Color::Red,
-        Preservation::NotOffered => Color::Gray,
     };
     scene.rect(cell, 5.0, Style::fill(color).alpha(if color == Color::Yellow { 90 } else { 36 }));
     scene.rect(cell, 5.0, Style::stroke(color, 1.0));
@@ -122,12 +126,9 @@ fn draw_cell(
         _ => "",
     };
     let style = scene.typography().label;
-    // A service cannot pass on what no store offers.
-    let text =
-        if matches!(state, Preservation::NotOffered) { "–".to_owned() } else { axis.text(value) };
     scene.fit_text(
         cell.inset(2.0, 0.0),
-        &[&text, short],
+        &[&axis.text(value), short],
         if is_meet { style.bold() } else { style },
     );
 }

@@ -10,13 +10,13 @@ targets! {
         Service(u8) = "part",
         /// The button that inserts a service in front of the service with this index.
         Insert(u8) = "insert",
-        /// The button that removes the service with this index.
-        Remove(u8) = "remove",
         /// The time that is left to the entry of the cache with this index.
         Lifetime(u8) = "lifetime",
         /// The path of the latest request through the services.
         Trip = "trip",
         /// The row of a guarantee, by the index of its axis.
         Row(u8) = "row",
+        /// The lane of the guarantees that the chain keeps.
+        Kept = "kept",
     }
 }

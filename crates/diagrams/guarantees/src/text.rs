@@ -21,7 +21,7 @@ impl Graph {
     pub(super) fn describe_service(&self, index: u8) -> String {
         let service = self.service(index);
         let (kind, vector) = self.standalone[usize::from(index)];
-        let (name, guarantees) = (self.name(index), vector.text());
+        let (name, guarantees) = (self.name(index), self.compose(0).describe(vector));
         let offer = tr!("By itself, {name} offers these guarantees: {guarantees}.");
         let calls = match (service.calls.len(), kind) {
             (0, _) => "",

@@ -26,8 +26,8 @@ pub fn text_alternative(at: ClusterAt<'_, Guarantees>) -> TextAlternative {
         rows.push(vec![
             graph.name(index),
             series(graph.service(index).calls.iter().map(|to| graph.name(*to)).collect()),
-            composition.upper_bound.text(),
-            composition.vector.text(),
+            composed[0].describe(composition.upper_bound),
+            composed[0].describe(composition.vector),
             picture.state_text(index),
         ]);
     }

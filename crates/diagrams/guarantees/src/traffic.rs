@@ -38,6 +38,8 @@ pub struct Flight {
     loss: Option<LossReason>,
     /// True if the client has sent the request again since.
     is_retried: bool,
+    /// The wordings of the loss, longest first.
+    loss_texts: [String; 2],
     label: String,
 }
 
@@ -160,6 +162,7 @@ impl Lanes<'_> {
                             share,
                             loss: leg.loss,
                             is_retried,
+                            loss_texts: self.loss_texts(request, leg, is_retried),
                             label,
                         });
                     }
@@ -167,6 +170,21 @@ impl Lanes<'_> {
             }
         }
         flights
+    }
+
+    /// Returns the labels of an undelivered message. Each replica runs its own services, so a
+    /// replica's crash stops a message before the first of them.
+    fn loss_texts(&self, request: &ClientOperation, leg: &Leg, is_retried: bool) -> [String; 2] {
+        let [retried, plain] = match leg.loss {
+            None => return Default::default(),
+            Some(LossReason::Down) => {
+                let name = self.report.name(self.report.receiver(request));
+                return [tr!("replica {name} was down"), tr!("{name} was down")];
+            }
+            Some(LossReason::Cut) => [tr!("blocked, retried"), tr!("message" => "blocked")],
+            Some(_) => [tr!("lost, retried"), tr!("message" => "lost")],
+        };
+        [if is_retried { retried } else { "" }, plain].map(str::to_owned)
     }
 
     /// Adds the hit region of the followed request, which lies behind the services on its path.
@@ -210,21 +228,10 @@ impl Lanes<'_> {
     }
 }
 
-/// Returns the labels of an undelivered message, with and without a retry. Each replica runs its own
-/// services, so a replica's crash stops a message before the first of them.
-fn loss_labels(loss: LossReason) -> [&'static str; 2] {
-    match loss {
-        LossReason::Random | LossReason::Dropped | LossReason::Full | LossReason::Queue => {
-            [tr!("lost, retried"), tr!("message" => "lost")]
-        }
-        LossReason::Cut => [tr!("blocked, retried"), tr!("message" => "blocked")],
-        LossReason::Down => [tr!("replica down"); 2],
-    }
-}
-
 /// Draws the messages. A lost one is only a cross after a retry, or while its link is in use.
 pub fn draw_flights(flights: &[Flight], beat: &Beat, scene: &mut Scene) {
-    for Flight { message, client, link, share, loss, is_retried, label, .. } in flights.iter().rev()
+    for Flight { message, client, link, share, loss, is_retried, loss_texts, label, .. } in
+        flights.iter().rev()
     {
         let target = message.target.clone();
         if let Some(share) = share {
@@ -243,8 +250,7 @@ pub fn draw_flights(flights: &[Flight], beat: &Beat, scene: &mut Scene) {
             // The label is on the side that faces away from the other clients.
             let outer = if (link.0.x < link.1.x) == (link.0.y < link.1.y) { 1.0 } else { -1.0 };
             let at = area.center().offset(0.0, outer * 24.0);
-            let [retried, plain] = loss_labels(loss);
-            let texts = [if *is_retried { retried } else { "" }, plain];
+            let texts = loss_texts.each_ref().map(String::as_str);
             let style = TextStyle::new(13.0).bold().middle().color(Color::Red);
             try_fit(scene, scene.bounds(), at, &texts, style);
         }

@@ -261,19 +261,20 @@ fn main_picture(figure: &mut Figure, (width, height): (f32, f32)) -> Vec<String>
 
 #[test]
 fn a_lane_names_each_change_of_its_guarantee() {
-    const LINEARIZABLE: &str = "Acts like a single copy";
+    const LINEARIZABLE: &str = "Like a single copy";
     for (example, axis, expected) in [
         ("three-services", "Order", &[LINEARIZABLE, "Lost: No order is guaranteed"][..]),
-        ("three-services", "Scope", &["One order for all data", "Lost: No order across keys"]),
-        ("three-services", "Visibility", &["Not offered, as it needs transactions"]),
-        ("three-services", "Idempotence", &["A retry takes effect once"]),
+        ("three-services", "Scope", &["Across all keys", "Lost: No order across keys"]),
+        ("three-services", "Visibility", &[]),
+        ("three-services", "Idempotence", &[]),
         ("ages", "Recency", &["Up to 1 s stale", "Weakened: 1.8 s in total"]),
         (
             "serializable",
             "Visibility",
             &["Serializable transactions", "Lost: Does not span stores"],
         ),
-        ("local", "Order", &[LINEARIZABLE]),
+        ("local", "Order", &[]),
+        ("retry", "Idempotence", &["A retry takes effect once", "Lost: A retry can run twice"]),
     ] {
         let mut labels = main_picture(&mut run(example_query(example)), (902.0, 460.0));
         labels.retain(|label| label.starts_with(axis));
@@ -293,37 +294,44 @@ fn texts(figure: &mut Figure, view: usize, size: (f32, f32)) -> Vec<String> {
 }
 
 #[test]
-fn a_phone_shows_every_guarantee_in_a_fixed_order() {
-    let first = &["order", "recency", "scope", "availability", "idempotence"];
-    for (example, result) in
-        [("three-services", "2 of 6"), ("parallel", "2 of 3"), ("local", "6 of 6")]
-    {
+fn a_phone_has_a_lane_for_each_changed_guarantee_and_one_line_for_the_others() {
+    for (example, lanes, kept, result) in [
+        (
+            "three-services",
+            &["order", "recency", "scope", "availability"][..],
+            "idempotence",
+            "2 of 6",
+        ),
+        ("parallel", &["availability"], "idempotence", "2 of 3"),
+        ("local", &[], "order", "6 of 6"),
+    ] {
         let mut figure = run(example_query(example));
         let axis_of = |text: &String| {
             Axis::ALL.map(Axis::label).into_iter().find(|it| text.to_lowercase().starts_with(it))
         };
-        let shown: Vec<_> =
-            texts(&mut figure, 0, (360.0, 330.0)).iter().filter_map(axis_of).collect();
-        assert!(shown.len() == 7 && shown.starts_with(first), "{example}: {shown:?}");
+        let texts = texts(&mut figure, 0, (360.0, 330.0));
+        let end = texts.iter().position(|it| it.starts_with(&format!("Kept: {kept}")));
+        let shown: Vec<_> = texts[..end.expect(example)].iter().filter_map(axis_of).collect();
+        assert_eq!(shown, lanes, "{example}");
         assert_eq!(figure.report().headline.title, format!("{result} guarantees survive"));
     }
 }
 
 #[test]
-fn a_lane_reports_the_violation_in_the_run() {
-    for (example, violations) in [("three-services", 1), ("local", 0)] {
-        let texts = texts(&mut run(example_query(example)), 0, (902.0, 460.0));
-        let notes = texts.iter().filter(|text| text.ends_with("not linearizable"));
-        assert_eq!(notes.count(), violations, "{example}");
+fn a_lane_reports_a_violation_that_its_bands_do_not_predict() {
+    let crash = "chain=store&pace=manual&tries=1&len=3s&ev=ic1-1@0.6,xB@1,ic2-0@1.1";
+    for (query, violations) in [(crash, 1), (example_query("three-services"), 0)] {
+        let texts = texts(&mut run(query), 0, (902.0, 460.0));
+        assert_eq!(texts.iter().filter(|it| it.ends_with("failed")).count(), violations, "{query}");
     }
 }
 
 #[test]
-fn buttons_in_the_main_picture_insert_and_remove_services() {
+fn the_main_picture_inserts_and_removes_services() {
     let mut figure = run(example_query("three-services"));
     for (button, label, chain) in [
         ("insert:0", "Insert a cache", "cache,gateway:99.9%,cache,store"),
-        ("remove:2", "Remove cache 2", "cache,gateway:99.9%,store"),
+        ("part:2", "Remove cache 2", "cache,gateway:99.9%,store"),
         ("insert:2", "Insert a gateway", "cache,gateway:99.9%,gateway,store"),
     ] {
         let hits = drawn(&mut figure).hits;
@@ -488,13 +496,13 @@ fn a_linearizable_store_shows_a_write_that_the_readers_replica_lacks() {
 }
 
 #[test]
-fn the_caption_about_crashes_names_the_services() {
+fn the_caption_about_crashes_names_the_replicas() {
     let opening = &lessons::of(ENTRY.id).first_example().link;
     let mut figure = crate::helpers::open(&format!("{opening}&timeout=1s&tries=1"));
     figure.adjust("crash", "30");
     crate::helpers::finish(&mut figure);
     let cause = crate::agreeing_texts::explanation(&figure);
-    assert!(cause.starts_with("Crashes now hit the services."), "{cause}");
+    assert!(cause.starts_with("Replicas now crash"), "{cause}");
 }
 
 #[test]

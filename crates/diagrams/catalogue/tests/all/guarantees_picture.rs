@@ -86,6 +86,7 @@ fn each_failure_slider_leaves_its_mark_at_the_result() {
 fn the_staleness_is_stated_as_a_lower_bound() {
     let mut figure = opening(ID);
     assert!(figure.report().headline.sentence.contains("overwritten at least"));
+    figure.set_panes("summary").expect("a pane");
     assert!(main_texts(&mut figure).iter().any(|it| it.contains('≥') && it.ends_with("stale")));
 }
 
@@ -159,10 +160,35 @@ fn a_request_to_a_crashed_replica_is_not_called_lost_and_its_failure_names_its_c
          &ev=ic1-1@0.6,ic2-0@0.9,ic1-1@1.1,ic2-0@1.3");
     figure.seek(Time::ms(2_300));
     let texts = crate::helpers::texts(&draw(&mut figure, 0, SIZES[0]));
-    assert!(texts.iter().any(|it| it.starts_with("replica down")), "{texts:?}");
+    assert!(texts.iter().any(|it| it.ends_with("B was down")), "{texts:?}");
     assert!(!texts.iter().any(|it| it.starts_with("lost")), "{texts:?}");
     let cues = figure.narration().cues;
     for start in ["Client 1's write is refused.", "Client 2's read times out."] {
         assert!(cues.iter().any(|cue| cue.text.starts_with(start)), "{start}: {cues:?}");
+    }
+}
+
+#[test]
+fn a_service_that_is_drawn_as_crashed_names_its_replica() {
+    let mut figure = run("guarantees?pace=manual&jitter=0%&ev=ic1-1@0.6,ic2-0@0.9,xB@1.2");
+    figure.seek(Time::ms(1_300));
+    for size in SIZES {
+        let texts = crate::helpers::texts(&draw(&mut figure, 0, size));
+        assert!(texts.iter().any(|it| it.ends_with("B is down")), "{size:?}: {texts:?}");
+    }
+}
+
+#[test]
+fn nothing_mentions_a_guarantee_that_no_store_offers() {
+    for (store, absent) in [("strong", "visibility"), ("eventual", "recency")] {
+        let mut figure = after_change(ID, "store", store);
+        let mut texts = figure.text_alternative().rows.concat();
+        texts.push(figure.report().headline.sentence);
+        for panes in ["", "summary"] {
+            figure.set_panes(panes).expect("a pane");
+            texts.extend(main_texts(&mut figure));
+            texts.extend(draw(&mut figure, 0, SIZES[0]).hits.into_iter().map(|hit| hit.label));
+        }
+        assert!(!texts.join(" ").to_lowercase().contains(absent), "{store}: {texts:?}");
     }
 }

@@ -192,7 +192,9 @@ fn renamed_summary(entry: &Entry, rest: &str) -> (Figure, Vec<String>) {
     let words: Vec<_> = ('a'..='z').take(entry.labels.len()).map(|it| format!("Zo{it}")).collect();
     assert_eq!(words.len(), entry.labels.len());
     let names = entry.labels.iter().zip(&words).map(|(it, word)| format!("{}:{word}{rest}", it.id));
-    let mut figure = start(entry, &names.collect::<Vec<_>>().join(","), None);
+    // A guarantee has a row only if a store offers it.
+    let setting = (entry.id == "guarantees").then_some(("chain", "router:2:3,store,serializable"));
+    let mut figure = start(entry, &names.collect::<Vec<_>>().join(","), setting);
     figure.set_panes(SUMMARY).expect("a summary");
     (figure, words)
 }

@@ -115,7 +115,7 @@ pub const RULES: &[Rule] = &[
         Event(|it| links(it, &[Cut]) > 0),
     ),
     Rule(
-        "(replica down|replica down, retried|A message of your read finds a replica down\
+        "(A message of your read finds a replica down\
          |The message from {any} finds {any} down)",
         Event(|it| links(it, &[Down]) > 0),
     ),
@@ -142,6 +142,8 @@ pub const RULES: &[Rule] = &[
         "(was down|Random crashes made requests fail)",
         Event(|it| it.run.past(it.now).of_kind(Crash).count() > 0),
     ),
+    Rule("(replica |){node} is down", Event(|it| it.run.was_down(it.text(0), it.now, it.now))),
+    Rule("replica {node} was down", Event(|it| it.run.was_down(it.text(0), Time::ZERO, it.now))),
     Rule(
         "Crashes so far: {n}",
         Event(|it| it.run.past(it.now).of_kind(Crash).count() == it.number(0)),
