@@ -25,17 +25,15 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("elsewhere", tr!(const "documented setting of a real system"), |scene| {
         rankings::draw_real_system_mark(scene, MIDDLE);
     }),
-    symbol("sketch", tr!(const "crash, on the timeline of the measured run"), |scene| {
-        strip::draw_crash(scene, MIDDLE);
-    }),
     symbol("lifetime", tr!(const "time left in the lifetime"), |scene| {
         diagram_kit::cast::timer(scene, (MIDDLE, 3.0), 0.7, Color::Blue);
     }),
 ];
 
-const STAGE: Pane = Pane {
-    place: Place::Above(122.0),
-    ..Pane::new("stage", tr!(const "Measured run"), (290.0, 122.0))
+/// The pane of the strip.
+pub const STAGE: Pane = Pane {
+    place: Place::Above(116.0),
+    ..Pane::new("stage", tr!(const "Measured run"), (290.0, 116.0))
         .about(tr!(const "A node renews its evidence until it crashes, and the others then wait."))
 };
 

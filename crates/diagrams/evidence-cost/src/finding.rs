@@ -131,22 +131,26 @@ impl Outcome for CostOutcome<'_> {
 
     fn headline(&self) -> Headline {
         let lifetime = reason::lifetime(self.params);
-        let (title, sentence) = match self.finding {
+        let (title, plain, sentence) = match self.finding {
             Finding::Unusable => (
                 tr!("Too short for this latency"),
+                tr!("Replies come too late"),
                 tr!("With a lifetime of {lifetime}, the timeout can expire before a reply \
                      arrives."),
             ),
             Finding::NoMessages => (
                 tr!("No message arrives"),
+                tr!("Every renewal is lost"),
                 tr!("Every renewal is lost, so a live node is suspected all the time.").to_owned(),
             ),
             Finding::Undetected => (
                 tr!("Crash not detected"),
+                tr!("The clients still wait"),
                 tr!("The run with a lifetime of {lifetime} never recovered from its crash."),
             ),
             Finding::Suspected { share, .. } => (
                 tr!("Too many renewals are lost"),
+                tr!("A live node seems dead"),
                 tr!(
                     "A live node is suspected {share} of the time, whatever the lifetime.",
                     share = Unit::Percent.format(share * 100.0)
@@ -161,7 +165,8 @@ impl Outcome for CostOutcome<'_> {
                     Tone::Measured,
                     tr!("Message loss drives the cost"),
                     sentence,
-                );
+                )
+                .plainly(tr!("Lost renewals cost most"));
             }
             Finding::Priced { total, cheapest } => {
                 let cost = tr!(
@@ -171,17 +176,18 @@ impl Outcome for CostOutcome<'_> {
                 let Some((seconds, fit)) = cheapest else {
                     return Headline::new(Tone::Measured, tr!("Yearly cost"), cost);
                 };
-                let title = match fit {
-                    Fit::TooShort => tr!("Lifetime too short"),
-                    Fit::Near => tr!("Near the lowest cost"),
-                    Fit::TooLong => tr!("Lifetime too long"),
+                let (title, plain) = match fit {
+                    Fit::TooShort => (tr!("Lifetime too short"), tr!("Renewals cost too much")),
+                    Fit::Near => (tr!("Near the lowest cost"), tr!("Little is left to save")),
+                    Fit::TooLong => (tr!("Lifetime too long"), tr!("Waiting costs too much")),
                 };
                 let seconds = costs::format_rounded(seconds);
                 let cheapest = tr!("The cheapest lifetime is {seconds}\u{a0}s.");
-                return Headline::new(Tone::Measured, title, sentences(&cost, &cheapest));
+                return Headline::new(Tone::Measured, title, sentences(&cost, &cheapest))
+                    .plainly(plain);
             }
         };
-        Headline::new(Tone::Violated, title, sentence)
+        Headline::new(Tone::Violated, title, sentence).plainly(plain)
     }
 
     fn moment(&self) -> Option<Time> {

@@ -54,7 +54,7 @@ pub static ENTRY: Entry = Entry {
     ),
     hint: tr!(const "Drag the yellow diamond to change the lifetime."),
     examples: include!("examples.in"),
-    controls: &["kind", "life", "harm", "lat", "loss", "crashes"],
+    controls: &["life", "kind", "harm", "lat", "loss", "crashes"],
     choices: 2,
     views: VIEWS,
     panes: draw::PANES,

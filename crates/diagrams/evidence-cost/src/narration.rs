@@ -60,15 +60,9 @@ impl MeasuredRun<'_> {
         self.cost.yearly(self.params).map(dollar_parts).map(|[_, downtime]| downtime)
     }
 
-    /// Returns three wordings of the number of all nodes' messages in one renewal interval.
-    pub fn message_count(&self) -> [String; 3] {
-        let count = libm::round(self.cost.rate * self.run.interval.as_s_f64()) as u64;
-        let interval = short_duration(self.run.interval);
-        [
-            tr!("{count} message every {interval}" | "{count} messages every {interval}" % count),
-            tr!("{count} every {interval}"),
-            format!("{count}/{interval}"),
-        ]
+    /// Returns the number of all nodes' messages in one renewal interval.
+    pub fn message_count(&self) -> u64 {
+        libm::round(self.cost.rate * self.run.interval.as_s_f64()) as u64
     }
 
     /// Returns the measured run as a row of the text alternative.

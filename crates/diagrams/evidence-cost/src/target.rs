@@ -14,7 +14,7 @@ targets! {
         Cheapest = "cheapest",
         /// The point of the current parameters.
         Selected = "yours",
-        /// The renewals (0) or the wait (1) on the timeline of the measured run.
+        /// The cost of the renewals (0) or of the wait (1) in the measured run.
         Sketch(usize) = "sketch",
         /// The drawbacks of short and long lifetimes, below the real systems.
         Drawbacks = "drawbacks",
@@ -24,16 +24,14 @@ targets! {
         Message(u32) = "measured-message",
         /// A lost message of the trial with message loss, by id.
         Loss(u32) = "trial-loss",
-        /// The title of the measured run.
-        Title = "measured-run",
         /// The client that waits during the downtime.
         Client = "waiting-client",
     }
 }
 
 impl CostTarget<'_> {
-    /// The timeline's part before the crash.
+    /// The cost of the renewals before the crash.
     pub const RENEWALS: Self = Self::Sketch(0);
-    /// The timeline's part after the crash.
+    /// The cost of the wait after the crash.
     pub const WAIT: Self = Self::Sketch(1);
 }

@@ -378,6 +378,10 @@ impl<'a> Chart<'a> {
         };
         let crashes = tr!("Downtime\nafter crashes");
         if rect.h < LOW_PLOT || rect.w < 2.0 * LOW_PLOT {
+            // The strip names the costs in their colours.
+            if scene.pane(super::draw::STAGE.id).is_some() {
+                return;
+            }
             let renewals =
                 if has_suspicion_cost { tr!("Messages, false suspicions") } else { renewals };
             return self.draw_key(scene, [renewals, crashes].map(first_line));

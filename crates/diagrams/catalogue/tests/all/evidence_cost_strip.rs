@@ -48,7 +48,7 @@ fn lost_renewals_play_first_and_do_not_leave_the_crashed_node() {
     {
         let mut figure = computed(&format!("life=10s&loss={loss}"));
         assert!(shows(&mut figure, Time::s(20), cost), "{loss}");
-        assert_eq!(shows(&mut figure, Time::s(20), "lost in a trial"), is_marked);
+        assert_eq!(shows(&mut figure, Time::s(20), "With false suspicions"), is_marked);
         for (at, is_drawn) in [(Time::ms(19), is_marked), (Time::s(20), false)] {
             figure.seek(at);
             let hits = draw(&mut figure, 0, SIZES[0]).hits;

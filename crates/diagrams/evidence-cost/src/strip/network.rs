@@ -54,7 +54,7 @@ pub fn draw(
     scene: &mut Scene,
 ) {
     let run = measured_run.run;
-    let (client, area) = area.split_left((area.w * 0.21).min(112.0));
+    let (client, area) = area.split_left((area.w * 0.25).min(112.0));
     let (layout, radius, margin) = match run.nodes.len() {
         _ if measured_run.is_lease() => (ROW, (area.h / 2.0 - 20.0).min(area.w / 14.0), 4.0),
         3 => (TRIANGLE, area.h * 0.16, 22.0),
@@ -178,7 +178,9 @@ impl Network<'_> {
         }
         let is_crashed = node == SUBJECT && self.now >= run.crash;
         let has_taken_over = run.detections.iter().any(|it| it.0 <= self.now && it.1 == node);
-        if self.measured_run.is_lease() && (is_crashed || has_taken_over) {
+        // On a phone, the word for the crash would seem to continue the client's wait.
+        let names_crash = is_crashed && !scene.is_narrow();
+        if self.measured_run.is_lease() && (names_crash || has_taken_over) {
             let event = if is_crashed { tr!("crashed") } else { tr!("took over") };
             let above = at.offset(0.0, -self.radius - 11.0);
             try_fit(scene, scene.bounds(), above, &[event], super::SMALL.middle());
