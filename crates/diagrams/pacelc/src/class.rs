@@ -9,20 +9,20 @@ use store_kit::setups::Setup;
 choice! {
     /// The property that a store keeps during a partition.
     pub enum DuringPartition {
-        /// PC: the store refuses requests, so that its consistency does not weaken.
-        Consistent "consistent" => "consistent",
         /// PA: the store accepts requests on both sides, and its consistency weakens.
         Available "available" => "available",
+        /// PC: the store refuses requests, so that its consistency does not weaken.
+        Consistent "consistent" => "consistent",
     }
 }
 
 choice! {
     /// The property that a store keeps while the network is healthy.
     pub enum Otherwise {
-        /// EC: requests wait for other replicas, and the history is linearizable.
-        Consistent "consistent" => "consistent",
         /// EL: the store gives up linearizability for lower latency.
         Fast "fast" => "fast",
+        /// EC: requests wait for other replicas, and the history is linearizable.
+        Consistent "consistent" => "consistent",
     }
 }
 
