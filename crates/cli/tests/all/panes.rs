@@ -96,7 +96,7 @@ fn a_target_opens_its_tab_and_a_static_image_has_all_panes() {
 
 #[test]
 fn a_tab_is_named_after_a_group_only_if_it_has_no_pane_of_another() {
-    let figure = opening(&catalogue::pacelc::ENTRY, "");
+    let figure = opening(&catalogue::pacelc::ENTRY, "panes=pa,pc,el,ec,summary");
     let first_label = |width| figure.pane_tabs(Frame { width, ..PHONE })[0].label;
     assert_eq!([PHONE.width, 700.0].map(first_label), ["Partition", "Overview"]);
 }

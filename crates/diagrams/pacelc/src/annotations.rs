@@ -3,7 +3,6 @@
 
 use super::class::PA_EC;
 use super::followed::{self, has_failed, is_read, latency, waited};
-use super::layout::typography;
 use super::leaf::{self, Source};
 use super::meter::{self, Quantity};
 use super::network::LeafNetwork;
@@ -15,7 +14,6 @@ use diagram_kit::network::Network;
 use i18n::tr;
 use machine::{NodeSet, Time};
 use scene::label::try_fit;
-use scene::metrics::text_width;
 use scene::{Anchor, Color, Hit, Point, Rect, Scene, Style, number};
 use store_kit::cluster::client_box::ClientBox;
 use store_kit::cluster::{ClientOperation, LoggedMessage};
@@ -30,29 +28,26 @@ pub fn duration(request: &ClientOperation, branch: usize, time: Time) -> Option<
 }
 
 impl LeafNetwork<'_> {
-    /// Writes the near client's outcome above it, and the far client's in `footer`.
-    pub fn draw_outcomes(&self, footer: Rect, scene: &mut Scene) {
-        let (text, time, branch) = (typography(scene), self.moment.time, self.index / 2);
-        let styles = [text.label.bold(), text.outcome].map(|it| it.anchor(Anchor::Start));
+    /// Writes each client's outcome beside it, and the time that its read has taken.
+    pub fn draw_outcomes(&self, scene: &mut Scene) {
+        let (text, time, branch) = (self.layout.text, self.moment.time, self.index / 2);
         if self.moment.is_missing {
-            scene.fit_text(footer, &[tr!("Too long to replay")], text.note);
+            scene.fit_text(self.layout.gap, &[tr!("Too long to replay")], text.note);
         }
-        for (side, line) in [self.layout.lines[0], footer].into_iter().enumerate() {
+        for (side, line) in self.layout.lines.into_iter().enumerate() {
             let Some(exchange @ Exchange { request, .. }) = self.latest(side) else { continue };
             let ClientBox { activity: [long, short], color } = self.moment.outcome(request);
-            let (style, person) = (styles[side].color(color), self.layout.client(side));
-            let above = Point::new(person.center().x, person.y + 7.0);
-            if side == 0
-                && 2.0 * (above.x - line.x) >= text_width(&long, style.font)
-                && self.layout.is_large()
-            {
-                scene.text_middle(above, long, style.middle());
-            } else {
-                scene.fit_text(line, &[&long, &short], style);
-            }
+            let style = text.outcome.anchor(Anchor::Start).color(color);
+            let outcome = scene.fit_text(line, &[&long, &short], style);
             if let Some(took) = duration(request, branch, time) {
-                let at = Point::new(line.right(), line.center().y);
-                try_fit(scene, line.inset(-1.0, -2.0), at, &[&took], text.label.end());
+                let at = Point::new(outcome.right() + 0.5 * style.font.size, line.center().y);
+                // The name of the near side's first replica is in the same line.
+                let end = self.layout.replica(0, (0, 1)).0.x - 8.0;
+                let room = if side == 0 { line.split_left(end - line.x).0 } else { line };
+                let wordings = [&tr!("after {took}"), &*took];
+                let is_brief = request.ended_by(time).is_none() || line.w < 240.0;
+                let wordings = &wordings[usize::from(is_brief)..];
+                try_fit(scene, room.inset(-1.0, -2.0), at, wordings, style.color(Color::Ink));
             }
             let is_last = self.moment.begun().last().is_some_and(|it| it.due == exchange.due);
             if is_last && self.tree.leaf_runs.is_chosen(self.index) {
@@ -62,31 +57,27 @@ impl LeafNetwork<'_> {
         }
     }
 
-    /// Names the regions, unless the leaf to the left names them.
+    /// Names the regions, if the outcomes leave room.
     pub fn name_regions(&self, scene: &mut Scene) {
-        let (at, note) = (self.tree.at, typography(scene).note);
-        let has_neighbour =
-            self.index % 2 == 1 && scene.pane(leaf::ALL[self.index - 1].id).is_some();
+        let (at, note) = (self.tree.at, self.layout.text.note);
         for (side, line) in self.layout.lines.into_iter().enumerate() {
             let name = followed::group_name(at.params.texts.sites(), self.sides[side]);
-            let name = name.filter(|_| !has_neighbour || self.layout.is_large());
             let end = Point::new(line.right(), line.center().y);
             try_fit(scene, line.inset(-1.0, -2.0), end, name.as_slice(), note.end());
         }
     }
 
-    /// Dates a leaf that rests while the network of its run changes, if the names leave room.
+    /// Dates a leaf that rests while the network of its run changes, if there is room.
     pub fn draw_date(&self, scene: &mut Scene) {
-        let (at, note, time) = (self.tree.at, typography(scene).note, self.moment.time);
+        let (at, note, time) = (self.tree.at, self.layout.text.note, self.moment.time);
         let is_outdated = |from: &Time| time < *from && *from <= at.report.now;
         let has_changed =
             self.tree.outages.iter().any(|it| is_outdated(&it.from) || is_outdated(&it.to))
                 || self.index / 2 == PARTITIONED && !self.is_current();
         if has_changed && time > Time::ZERO {
-            let (line, at) = (self.layout.lines[1], number::seconds(time.as_us(), 1));
-            let start = Point::new(line.x, line.center().y);
-            let date = tr!("at {at} s");
-            try_fit(scene, line.inset(-1.0, -2.0), start, &[&date], note.anchor(Anchor::Start));
+            let (gap, at) = (self.layout.gap, number::seconds(time.as_us(), 1));
+            let end = Point::new(gap.right() - 2.0, gap.bottom() - 0.6 * note.font.size);
+            try_fit(scene, gap, end, &[&tr!("at {at} s")], note.end());
         }
     }
 
@@ -101,7 +92,7 @@ impl LeafNetwork<'_> {
             it.from.max(it.to).index() < servers && it.loss.is_none() && it.sent <= time
         });
         let flight = |it: &LoggedMessage| it.ended.unwrap_or(it.sent) - it.sent;
-        let (text, spacing) = (typography(scene).label, self.layout.radius * 0.42);
+        let (text, spacing) = (self.layout.text.label, self.layout.radius * 0.42);
         let mut is_explained = false;
         for hop in &hops {
             let Some(line) = network.line(hop.from, hop.to) else { continue };
@@ -118,9 +109,9 @@ impl LeafNetwork<'_> {
                 let reach = if self.layout.is_large() { spacing } else { self.layout.radius + 2.0 };
                 let places =
                     [-1.0, 1.0].map(|it| middle.offset(0.0, it * (reach + text.font.size * 0.8)));
-                places
-                    .into_iter()
-                    .find_map(|at| try_fit(scene, scene.bounds(), at, &[&took], text));
+                let zone = self.layout.zones[usize::from(self.sides[1].contains(hop.from))];
+                let room = if self.layout.is_high() { scene.bounds() } else { zone };
+                places.into_iter().find_map(|at| try_fit(scene, room, at, &[&took], text));
                 continue;
             }
             let (gap, reach) = (self.layout.gap, spacing + 7.0 + (line.0.x - line.1.x).abs() / 6.0);
@@ -149,9 +140,9 @@ impl LeafNetwork<'_> {
     }
 
     /// Draws the wait for the latest read, on a bar that `full` fills. Below it is a note, or else
-    /// a mark for each of that reader's reads, if there are several.
-    pub fn draw_reads(&self, area: Rect, full: Time, scene: &mut Scene) {
-        let (moment, (row, line)) = (self.moment, area.split_top(6.0));
+    /// a mark for each of that reader's reads, if there are several. Returns false if `line` is empty.
+    pub fn draw_reads(&self, [row, line]: [Rect; 2], full: Time, scene: &mut Scene) -> bool {
+        let moment = self.moment;
         let (last, mut note) = (moment.read().map(|it| &it.request), None);
         if let Some(read) = last.filter(|it| self.index / 2 != PARTITIONED && !has_failed(it)) {
             let earlier =
@@ -168,10 +159,9 @@ impl LeafNetwork<'_> {
         let own = moment.begun().iter().map(|it| &it.request).filter(|it| {
             is_read(it) && Some(it.id.client) == reader && it.ended_by(moment.time).is_some()
         });
-        let (count, at) = (own.clone().count(), Point::new(line.x, line.center().y));
-        if let Some(note) = note {
-            let style = typography(scene).note.anchor(Anchor::Start);
-            try_fit(scene, line.inset(-1.0, -2.0), at, &[&note], style);
+        let count = own.clone().count();
+        if let Some(note) = &note {
+            try_fit(scene, line.inset(-3.0, -2.0), line.center(), &[note], self.layout.text.note);
         } else if count > 1 {
             for (index, read) in own.skip(count.saturating_sub(meter::MARKS)).enumerate() {
                 let fault = match has_failed(read) {
@@ -185,6 +175,7 @@ impl LeafNetwork<'_> {
                 Hit::pointer_only(PacelcTarget::Request, label, line).symbol("tree-request"),
             );
         }
+        note.is_some() || count > 1
     }
 }
 

@@ -11,7 +11,7 @@ use super::finding::{Finding, PacelcOutcome};
 use super::leaf_runs::LeafRuns;
 use super::measurements::Measurement;
 use super::params::{Homes, Params, Settings};
-use super::requests::{PARTITIONED, Tally};
+use super::requests::{HEALTHY, Tally};
 use super::target::PacelcTarget;
 use super::tree::Tree;
 use super::{
@@ -266,7 +266,7 @@ impl ClusterDiagram for Pacelc {
         )
     }
 
-    /// Only the tree shows the stores that are not chosen.
+    /// Only the tree shows the healthy branch of a forked run.
     fn narrate_view(at: ClusterAt<'_, Self>, view: usize) -> Option<Vec<Cue>> {
         (view > 0 && !at.params.values.is_scripted()).then(|| narration::narrate(at, None))
     }
@@ -308,7 +308,7 @@ impl ClusterDiagram for Pacelc {
         let (choice, _) = measured.unwrap_or_else(|| at.params.values.switches());
         let mut outcome = PacelcOutcome::new(at, choice);
         if let Some(runs) = at.params.values.is_forked().then(|| self.leaf_runs(at)).flatten() {
-            let requests = &runs.of_leaf(runs.pair(1 - PARTITIONED)[0]).requests;
+            let requests = &runs.of_leaf(runs.choice(HEALTHY)).requests;
             outcome.otherwise =
                 Tally::of(requests, false, at.report.now, &at.params.values.clients);
         }

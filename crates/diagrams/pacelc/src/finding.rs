@@ -296,6 +296,12 @@ impl Outcome for PacelcOutcome<'_> {
         findings.into_iter().map(Finding::kind).collect()
     }
 
+    /// Latency changes no finding of a forked run, but it does change the read without a partition.
+    fn magnitude(&self) -> Option<f64> {
+        let is_measured = self.at.params.values.is_forked() && !self.otherwise.median_fails;
+        self.otherwise.median_read.filter(|_| is_measured).map(Time::as_s_f64)
+    }
+
     fn headline(&self) -> Headline {
         headline::headline(self)
     }

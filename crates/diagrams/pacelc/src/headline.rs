@@ -17,20 +17,42 @@ use store_kit::cluster::{ClientOperation, with_remark};
 
 /// Returns the result. A forked run that pays the price of its choices is named after its class.
 pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
-    let (settings, mut headline) = (&outcome.at.params.values, plain_headline(outcome));
+    let (settings, mut headline) = (&outcome.at.params.values, of_finding(outcome));
     let fault = outcome.random_fault();
     let has_price = outcome.finding == Finding::StaleReads
         || outcome.finding == Finding::Failures(Phase::Partitioned)
             && (fault.is_none() || cut_off(outcome).is_some());
     headline.sentence = with_remark(headline.sentence, fault.map_or("", RandomFault::sentence));
     if settings.is_forked() && has_price {
-        headline.title = tr!("Your store is {class}", class = class::name(settings.switches()));
-        headline.tone = Tone::Measured;
+        let title = tr!("Your store is {class}", class = class::name(settings.switches()));
+        let plain = match (outcome.tallies[1].stale, outcome.otherwise.stale) {
+            (0, 0) if fault.is_some() => tr!("Requests failed"),
+            (0, 0) if settings.switches() == class::PC_EC => tr!("Never stale"),
+            (0, 0) => tr!("No read was stale"),
+            (0, _) => tr!("Fast, but stale"),
+            (_, 0) => tr!("Stale in a partition"),
+            _ => tr!("Stale in both cases"),
+        };
+        return Headline { tone: Tone::Measured, ..headline }.retitled(title).plainly(plain);
     }
-    headline
+    let [healthy, partitioned] = outcome.tallies;
+    let plain = match outcome.finding {
+        Finding::Failures(Phase::Partitioned) if partitioned.stale > 0 => {
+            tr!("Failures and stale reads")
+        }
+        Finding::Failures(_) if healthy.failed + partitioned.failed > 1 => tr!("Requests failed"),
+        Finding::Failures(_) => tr!("A request failed"),
+        Finding::StaleReads if partitioned.stale > 1 => tr!("Reads were stale"),
+        Finding::StaleReads => tr!("A read was stale"),
+        Finding::NotLinearizable(_) => tr!("No order fits the reads"),
+        Finding::LostWrites(1) => tr!("A confirmed write was lost"),
+        Finding::LostWrites(_) => tr!("Confirmed writes were lost"),
+        _ => return headline,
+    };
+    headline.plainly(plain)
 }
 
-fn plain_headline(outcome: &PacelcOutcome<'_>) -> Headline {
+fn of_finding(outcome: &PacelcOutcome<'_>) -> Headline {
     let ([healthy, partitioned], report) = (outcome.tallies, &outcome.at.report);
     let (title, sentence, verdict) = match outcome.finding {
         Finding::LostWrites(_) => {
@@ -78,7 +100,7 @@ fn plain_headline(outcome: &PacelcOutcome<'_>) -> Headline {
             let title = tr!("Requests get no answer");
             return Headline::new(Tone::Measured, title, healthy_failures(outcome));
         }
-        Finding::ReadLatency(median) => return read_latency(median, outcome),
+        Finding::ReadLatency(median) => return read_latency(median, healthy, outcome),
         Finding::Request(finding) => return finding.headline(report),
         Finding::BlockedWrite(index) => {
             let confirmation = report.late_confirmation(&report.operations()[index]);
@@ -125,8 +147,12 @@ fn no_reads(outcome: &PacelcOutcome<'_>) -> Headline {
     let has_requests = settings.is_scenario() && requests > 0;
     let only_writes = has_requests && !report.operations().iter().any(is_read);
     // A forked run has its read without a partition in another run.
-    let is_over = outcome.open_requests(Phase::Partitioned).next().is_none();
-    if outcome.otherwise.reads > 0 && is_over {
+    let is_over = outcome.open_requests(Phase::Partitioned).next().is_none()
+        && outcome.requests(Phase::Partitioned).any(is_read);
+    let median = outcome.otherwise.median_read.filter(|_| !outcome.otherwise.median_fails);
+    if let Some(median) = median.filter(|_| !is_over) {
+        read_latency(median, outcome.otherwise, outcome)
+    } else if outcome.otherwise.reads > 0 && is_over {
         let sentence = tr!("During the partition, no request failed and no read was stale.");
         let sentence = with_other_branch(sentence.to_owned(), outcome);
         Headline::new(Tone::Measured, tr!("No failure, no stale read"), sentence)
@@ -216,8 +242,7 @@ fn stale_reads(outcome: &PacelcOutcome<'_>) -> String {
     }
 }
 
-fn read_latency(median: Time, outcome: &PacelcOutcome<'_>) -> Headline {
-    let [healthy, _] = outcome.tallies;
+fn read_latency(median: Time, healthy: Tally, outcome: &PacelcOutcome<'_>) -> Headline {
     let (latency, part) = (number::duration(median.as_us()), healthy.stale);
     let sentence = match (outcome.has_single_read(), part) {
         (true, 0) => tr!("Without a partition, the read took {latency}, and was fresh."),
@@ -301,7 +326,7 @@ pub fn caption(outcome: &PacelcOutcome<'_>) -> String {
             return cause.sentence;
         }
         Finding::Request(finding) => return finding.caption(&outcome.at.report),
-        _ => return sentences(&plain_headline(outcome).sentence, fault.unwrap_or_default()),
+        _ => return sentences(&of_finding(outcome).sentence, fault.unwrap_or_default()),
     };
     let partitioned = outcome.tallies[1];
     // With this finding, no request of the partition has failed at a running replica.

@@ -5,21 +5,22 @@
 //! *class* is one choice from each branch.
 
 use super::class::{self, DuringPartition, Otherwise, PC_EL, PacelcClass};
-use super::layout::typography;
 use super::meter::Quantity;
 use super::params::Settings;
+use super::questions::draw_letter;
 use super::requests::Tally;
 use super::target::PacelcTarget;
 use database_models::Product;
 use diagram_kit::lanes::HAIRLINE;
-use diagram_kit::summary::draw_label;
-use figure::panes::{Label, Pane, Place, SUMMARY};
+use diagram_kit::summary::draw_wordings;
+use figure::panes::{Label, Pane, SUMMARY};
 use figure::sentences;
 use i18n::{tr, translate};
 use machine::Time;
 use scene::label::try_fit;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Playback, Point, Rect, Scene, Style, TextStyle};
+use scene::metrics::text_width;
+use scene::{Anchor, Color, Hit, Playback, Point, Rect, Scene, Style, TextStyle};
 use store_kit::setups::Setup;
 
 /// A leaf: one position of one of the two switches.
@@ -90,6 +91,10 @@ pub const ALL: &[Leaf; 4] = &[
 
 /// The panes of the main picture.
 pub const PANES: &[Pane] = &[
+    Pane::new("tree", tr!(const "Your store"), (330.0, 280.0)).about(tr!(
+        const "A decision tree shows the same write and read with and without a partition. The two \
+               chosen leaves show their replicas, and the other two only their outcomes."
+    )),
     ALL[0].pane(tr!(const "During a partition, the available store answers a read with old data.")),
     ALL[1].pane(
         tr!(const "During a partition, the consistent store refuses a read that could be stale."),
@@ -99,8 +104,8 @@ pub const PANES: &[Pane] = &[
     ),
     ALL[3].pane(tr!(const "Without a partition, the consistent store waits for distant replicas.")),
     Pane {
-        place: Place::Above(66.0),
-        ..Pane::new(SUMMARY, tr!(const "Decision tree"), (330.0, 280.0)).about(tr!(
+        is_default: false,
+        ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 280.0)).about(tr!(
             const "The decision tree asks whether there is a partition, and then what the store \
                    gives up. Each leaf has an outcome and example products."
         ))
@@ -108,10 +113,12 @@ pub const PANES: &[Pane] = &[
 ];
 
 impl Leaf {
+    /// Returns the pane that shows the leaf alone as a stage, whether or not it is chosen.
     const fn pane(&self, about: &'static str) -> Pane {
         let group_label =
             if self.partitioned { tr!(const "Partition") } else { tr!(const "No partition") };
-        Pane { group_label, ..Pane::new(self.id, self.title.text, (148.0, 260.0)).about(about) }
+        let pane = Pane::new(self.id, self.title.text, (160.0, 260.0)).about(about);
+        Pane { group_label, is_default: false, has_tab: false, ..pane }
     }
 
     /// Returns the class that results from choosing this leaf and keeping the other switch.
@@ -135,8 +142,8 @@ pub struct Card {
     pub source: Source,
     /// The requests of that run that took the leaf's branch.
     pub tally: Tally,
-    /// True while playback awaits the branch's first followed read, which the meters would anticipate.
-    pub hides_meters: bool,
+    /// True while the branch awaits its first followed read, which an outcome must not anticipate.
+    pub awaits_read: bool,
 }
 
 /// The run that a card shows.
@@ -158,25 +165,40 @@ impl Card {
         self.source == Source::MainRun
     }
 
-    /// Draws the outline, which is bold for the reader's choice if the other choice is in view.
-    pub fn draw_frame(&self, area: Rect, scene: &mut Scene) {
-        let is_bold = self.is_chosen() && scene.panes.len() > 1;
+    /// Draws the outline, which is bold for the reader's choice in the tree.
+    pub fn draw_frame(&self, area: Rect, is_in_tree: bool, scene: &mut Scene) {
+        let is_bold = self.is_chosen() && is_in_tree;
         let outline = if is_bold { (Color::Ink, 2.0) } else { (Color::Line, 1.25) };
         scene.rect(area, 8.0, Style::stroke(outline.0, outline.1).filled(Color::Surface));
     }
 
-    /// Writes the name of the choice. A short run has its letters only below the tree's questions.
-    pub fn draw_title(&self, room: Rect, has_band: bool, settings: &Settings, scene: &mut Scene) {
-        let style = typography(scene).heading;
-        if self.leaf.title.renamed(scene).is_some() {
-            draw_label(scene, room, (&self.leaf.title, &[]), style);
-            return;
+    /// Writes the name of the choice, in the tree after its letter. Outside the tree and a short
+    /// run, it has the class of its store.
+    pub fn draw_title(
+        &self,
+        mut room: Rect,
+        (mut style, is_in_tree): (TextStyle, bool),
+        settings: &Settings,
+        scene: &mut Scene,
+    ) {
+        let [long, short] = match self.names(settings) {
+            // The numbers of this card are not the product's.
+            names if is_in_tree && settings.has_product() && !self.is_chosen() => {
+                names.map(|name| tr!("{name} (generic)"))
+            }
+            names if is_in_tree || settings.is_short() => names.map(str::to_owned),
+            _ => self.titles(false, settings),
+        };
+        if is_in_tree {
+            let (size, renamed) = (style.font.size + 5.0, self.leaf.title.renamed(scene));
+            let width = text_width(renamed.unwrap_or(&long), style.font);
+            let whole = room.centered(room.w.min(width + size + 7.0), room.h);
+            let letter = self.leaf.id[1..].to_ascii_uppercase();
+            draw_letter(whole.split_left(size).0.center(), size, &letter, self.is_chosen(), scene);
+            (room, style) = (whole.split_left(size + 6.0).1, style.anchor(Anchor::Start));
         }
-        let ([long, short], names) =
-            (self.titles(settings.is_short(), settings), self.names(settings));
-        let wordings = [&long, &short, names[0], names[1], class::name(self.class)];
-        let first = if settings.is_short() && !has_band { 2 } else { 0 };
-        scene.fit_text(room, &wordings[first..], style);
+        let wordings = [&long, &short, class::name(self.class)];
+        draw_wordings(scene, room, (&self.leaf.title, &wordings), style);
     }
 
     /// Returns the long and the short name of the choice, with its own letters if `is_half`, and
@@ -234,7 +256,7 @@ impl Card {
         let median = tally.median_read.filter(|_| !tally.median_fails).map(Time::as_us);
         let earlier = play.ghost(self.leaf.id, median).map(Time::us);
         scene.line(Point::new(area.x, area.y), Point::new(area.right(), area.y), HAIRLINE);
-        if self.hides_meters {
+        if self.awaits_read && play.is_playing {
             return;
         }
         if tally.requests == 0 {
@@ -270,6 +292,7 @@ impl Card {
     fn names(&self, settings: &Settings) -> [&'static str; 2] {
         let Tally { requests, failed, stale, .. } = self.tally;
         match (self.leaf.consistent, self.leaf.partitioned) {
+            (true, true) if settings.is_short() && stale == 0 => [tr!("Consistent"); 2],
             (true, _) if self.is_bounded(settings) => class::store_names(Setup::Bounded),
             (true, _) if self.class == PC_EL => [tr!("Consistent writes"); 2],
             (true, _) if stale > 0 => [tr!("Not consistent"), tr!("Inconsistent")],

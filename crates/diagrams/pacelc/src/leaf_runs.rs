@@ -3,14 +3,15 @@
 //! The two chosen leaves show the main run. Each other leaf shows a *control run*, in which another
 //! store gets the main run's faults, successful writes and followed requests at the same times.
 //! In a *forked* run, both leaves of the healthy branch are control runs without the partition.
+//! They get the short run's write and read before it begins, so that the branches play in turn.
 
 use super::diagram::{self, Pacelc};
 use super::followed::{self, has_failed, is_read};
 use super::params::Settings;
 use super::replay::{Replay, RunSetup};
-use super::requests::{PARTITIONED, Phases};
+use super::requests::{HEALTHY, Phases};
 use super::target::PacelcTarget;
-use super::{class, leaf};
+use super::{class, leaf, short_run};
 use database_models::ProductSettings;
 use figure::RunTarget;
 use machine::command::Request;
@@ -30,8 +31,8 @@ const REQUESTS_MAX: usize = 20_000;
 /// The runs that the four leaves show.
 #[derive(Default)]
 pub struct LeafRuns {
-    /// The followed requests of the main run, in time order.
-    pub followed: Vec<ClientOperation>,
+    /// The start of each followed request on each branch, in time order.
+    pub starts: [Vec<Time>; 2],
     /// The phases of the main run.
     pub phases: Phases,
     /// The times of the reader's interventions, except for requests.
@@ -53,7 +54,7 @@ impl LeafRuns {
             .map(|it| it.applied_to(settings.switches()) == settings.switches());
         let is_forked = settings.is_forked();
         let controls = [0, 1, 2, 3].map(|index| {
-            (!chosen[index] || is_forked && index / 2 != PARTITIONED).then(Replay::default)
+            (!chosen[index] || is_forked && index / 2 == HEALTHY).then(Replay::default)
         });
         Self { phases, controls, chosen, is_forked, ..Self::default() }
     }
@@ -78,18 +79,26 @@ impl LeafRuns {
         };
         let ids: Vec<_> = replayed.iter().map(|it| (it.id, it.invoked)).collect();
         runs.main = replay(at.run.setup(), &ids);
+        let [partitioned, healthy] = short_run::write_times(settings, sites);
         for (index, leaf) in leaf::ALL.iter().enumerate() {
+            let (branch, is_fork) = (index / 2, runs.is_forked && !leaf.partitioned);
+            let start = |it: &ClientOperation| match is_fork && short_run::is_example(at.run, it) {
+                true => (it.invoked + healthy).saturating_sub(partitioned),
+                false => it.invoked,
+            };
+            let mut own = followed.clone();
+            own.retain(|it| runs.takes(branch, it.invoked));
+            runs.starts[branch] = own.iter().map(|it| start(it)).collect();
+            machine::sort(&mut runs.starts[branch]);
             if runs.controls[index].is_some() {
-                let mut own = replayed.to_vec();
-                own.retain(|it| runs.takes(index / 2, it.invoked));
                 let other = class::representative(leaf.applied_to(settings.switches()));
                 let store = if runs.chosen[index] { settings.store } else { other };
-                let mut setup = control_setup(at, store, runs.is_forked && !leaf.partitioned);
-                let ids = add_requests(&mut setup, at, &own);
+                let mut setup = control_setup(at, store, is_fork);
+                own.truncate(FOLLOWED_MAX);
+                let ids = add_requests(&mut setup, at, &own, &start);
                 runs.controls[index] = Some(replay(&setup, &ids));
             }
         }
-        runs.followed = followed.into_iter().cloned().collect();
         runs
     }
 
@@ -98,15 +107,19 @@ impl LeafRuns {
         self.is_forked || self.phases.branch(time) == branch
     }
 
+    /// Returns true if it is a branch's turn to play at a time.
+    pub fn is_current(&self, branch: usize, time: Time) -> bool {
+        self.phases.branch(time) == branch
+    }
+
     /// Returns true if the reader has chosen the leaf with an index.
     pub fn is_chosen(&self, index: usize) -> bool {
         self.chosen[index]
     }
 
-    /// Returns the indices of a branch's chosen leaf and of its other leaf.
-    pub fn pair(&self, branch: usize) -> [usize; 2] {
-        let chosen = 2 * branch + usize::from(!self.chosen[2 * branch]);
-        [chosen, chosen ^ 1]
+    /// Returns the index of a branch's chosen leaf.
+    pub fn choice(&self, branch: usize) -> usize {
+        2 * branch + usize::from(!self.chosen[2 * branch])
     }
 
     /// Returns the run of the leaf with an index.
@@ -174,15 +187,18 @@ fn control_setup(at: ClusterAt<'_, Pacelc>, store: Setup, is_healthy: bool) -> R
 }
 
 /// Adds the main run's successful writes and the `followed` requests. Returns the new id and the
-/// start of each followed request.
+/// `start` of each followed request.
 fn add_requests(
     setup: &mut RunSetup,
     at: ClusterAt<'_, Pacelc>,
     followed: &[&ClientOperation],
+    start: &dyn Fn(&ClientOperation) -> Time,
 ) -> Vec<(OpId, Time)> {
     let (mut ids, mut counts) = (Vec::new(), vec![0; setup.machine.workload.processes()]);
     setup.machine.workload.increasing_values = false;
-    for request in at.report.operations().iter().take(REQUESTS_MAX) {
+    let mut requests: Vec<_> = at.report.operations().iter().take(REQUESTS_MAX).collect();
+    machine::sort_by_key(&mut requests, |it| start(it));
+    for request in requests {
         let (node, is_write) = (request.id.client, !is_read(request));
         let is_followed = followed.iter().any(|it| it.id == request.id);
         if !is_followed && (!is_write || has_failed(request)) {
@@ -190,17 +206,20 @@ fn add_requests(
         }
         counts[node.index()] += 1;
         let id = OpId { client: node, number: counts[node.index()] };
-        ids.extend(is_followed.then_some((id, request.invoked)));
+        ids.extend(is_followed.then_some((id, start(request))));
         let workload = &mut setup.machine.workload;
         if let Op::Write(_, value @ 1..) = request.op {
             // A write's position in this list is its value. No request has the number 0.
-            let (writes, value) = (&mut workload.ordered_writes, value as usize);
+            let writes = &mut workload.ordered_writes;
+            // A forked run changes the order of the writes, whose values must still increase.
+            let least = if at.params.values.is_forked() { writes.len() + 1 } else { 1 };
+            let value = least.max(value as usize);
             writes.resize(writes.len().max(value), OpId { client: NodeId(0), number: 0 });
             writes[value - 1] = id;
         }
         let server = Some(at.report.receiver(request)).filter(|it| *it != workload.home(node));
         let code = Request { key: request.op.key(), is_write, server }.code();
-        insert(setup, request.invoked, Intervention::Command { node, code });
+        insert(setup, start(request), Intervention::Command { node, code });
     }
     ids
 }

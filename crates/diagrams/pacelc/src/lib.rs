@@ -16,9 +16,11 @@
 //! - `auxiliary` schedules all auxiliary runs, and `encoding` packs their results for transfer.
 //! - `followed` picks the requests that the picture follows, and `narration` describes them.
 //! - `leaf_runs` gives those requests to the store of each leaf, and `replay` records one such run.
+//! - `healthy_branch` narrates the run without a partition that precedes the start's own.
 //! - `causes` words the recorded causes of requests, and `reason` answers "Why?".
 //! - `random_faults` finds the message loss and the crashes behind failed requests.
-//! - `tree` draws the panes: `summary` has the questions, and `leaf`, `meter` and `products` a card.
+//! - `tree` arranges the picture from `questions`, a `stage` and a `small_card` on each branch.
+//! - `summary` draws the figure for books. `leaf`, `meter` and `products` have the parts of a card.
 //! - `moment` picks a leaf's time, and `network`, `layout` and `annotations` draw its run then.
 //! - `table` lists all stores, and `text_alternative` the stores or the leaves.
 //! - `cluster_view` draws the servers and the in-sync replica set.
@@ -37,6 +39,7 @@ mod experiment;
 mod finding;
 mod followed;
 mod headline;
+mod healthy_branch;
 mod layout;
 mod leaf;
 mod leaf_runs;
@@ -47,11 +50,14 @@ mod narration;
 mod network;
 mod params;
 mod products;
+mod questions;
 mod random_faults;
 mod reason;
 mod replay;
 mod requests;
 mod short_run;
+mod small_card;
+mod stage;
 mod summary;
 mod table;
 mod target;
@@ -104,9 +110,6 @@ pub static ENTRY: Entry = Entry {
         "redis-wait",
         "redis-aof",
         "redis-from",
-        "scale",
-        "loss",
-        "crash",
         "min-isr",
         "acks",
         "riak-r",
@@ -114,6 +117,9 @@ pub static ENTRY: Entry = Entry {
         "riak-pr",
         "riak-pw",
         "riak-mult",
+        "scale",
+        "loss",
+        "crash",
     ],
     choices: 2,
     samples: Some(PasteBox::RoundTrips),
@@ -131,8 +137,8 @@ pub static ENTRY: Entry = Entry {
 };
 
 views! {
-    Tree => View::new("tree", tr!(const "Decision tree")),
-    Stores => View::new("costs", tr!(const "Mechanisms")).with_tab().timeless().about(
+    Tree => View::new("tree", tr!(const "Your store")),
+    Stores => View::new("costs", tr!(const "Mechanisms")).timeless().about(
         tr!(
             const "Each row comes from separate tests with the leader cut off, so its numbers differ \
                    from the tree's. Select a row to run it."
@@ -147,7 +153,10 @@ views! {
         )),
 }
 
-const OFFERS: &[Offer] = &[Offer::new("runs", tr!(const "Read latency at each value of a slider"))];
+const OFFERS: &[Offer] = &[
+    Offer::new("costs", tr!(const "The class and the yearly cost of each kind of store")),
+    Offer::new("runs", tr!(const "Read latency at each value of a slider")),
+];
 
 const REPLICA_SYMBOLS: [LegendSymbol; geography::LEGEND.len() + cluster_view::SYMBOLS.len()] =
     concat_legends(geography::LEGEND, cluster_view::SYMBOLS);

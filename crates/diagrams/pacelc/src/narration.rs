@@ -1,21 +1,22 @@
 //! The sentences that narrate the faults and the followed requests.
 //!
 //! The picture *follows* a few example requests. A read gets two *cues* (timed sentences): one for
-//! its start and one for its outcome. In the tree, the second compares the branch's two stores.
+//! its start and one for its outcome. The tree narrates only the chosen leaves.
 
 use super::causes::{Causes, ReadPath};
 use super::diagram::{Pacelc, discards_writes};
 use super::followed::{self, has_failed, is_read, latency};
-use super::leaf;
-use super::leaf_runs::{LeafRuns, message_target};
+use super::leaf_runs::LeafRuns;
 use super::moment::Moment;
-use super::replay::Exchange;
 use super::requests::{PARTITIONED, Phase, Phases};
-use figure::{Basis, Cue, CueKind, Fact, FactKind, KeyMessage, sentences};
+use super::{healthy_branch, short_run};
+use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
-use machine::{NodeSet, Ratio, Time};
+use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Op, Outcome};
+use sim::LossReason;
 use store_kit::cluster::{ClientOperation, ClusterAt, ClusterReport, Narrator, ids, text};
+use store_kit::geography::Sites;
 
 /// Returns the cues of a run. With the tree's `leaf_runs`, they have its key messages.
 pub fn narrate(at: ClusterAt<'_, Pacelc>, leaf_runs: Option<&LeafRuns>) -> Vec<Cue> {
@@ -52,14 +53,21 @@ pub fn narrate(at: ClusterAt<'_, Pacelc>, leaf_runs: Option<&LeafRuns>) -> Vec<C
     }
     cues.extend(narrator.read_repairs());
     let causes = Causes { params, report };
+    if let Some(runs) = leaf_runs.filter(|_| params.values.is_forked()) {
+        cues.extend(healthy_branch::narrate(at, runs));
+    }
     for request in followed::select(narrator, report, &phases, params) {
         let is_example = match params.values.is_short() {
-            true => at.run.setup().inputs.iter().all(|it| it.at != request.invoked),
+            true => short_run::is_example(at.run, request),
             false => !narrator.is_requested(request),
         };
         let mut own = request_cues(causes, request, is_example);
         if let Some(leaf_runs) = leaf_runs {
-            add_leaf_runs(&mut own, causes, leaf_runs, request, is_example);
+            let exchange = leaf_runs.main.exchange(request.invoked, request.id.client);
+            own[0] = own[0].clone().showing(exchange.map_or_default(|it| it.emphasis(None)));
+            if let [_, result] = &mut own[..] {
+                shorten_stale_read(result, causes, leaf_runs, request);
+            }
             let is_later =
                 |cue: &Cue| cue.kind == CueKind::Introduction || cue.at > request.invoked;
             own[0].starts_episode = is_example && cues.iter().all(is_later);
@@ -104,16 +112,13 @@ fn fault_cue(at: ClusterAt<'_, Pacelc>, leaf_runs: Option<&LeafRuns>, cue: Cue) 
         let is_heal = cue.kind == CueKind::Heal;
         return (cue.kind != CueKind::Converged).then(|| if is_heal { cue.outcome() } else { cue });
     };
-    let branch = if is_forked { PARTITIONED } else { runs.phases.branch(cue.at) };
-    let is_drawn = Moment::new(runs, runs.pair(branch)[0], cue.at).time == cue.at;
+    // A forked run has its heal on the branch of the partition.
+    let branch = runs.phases.branch(cue.at);
+    let branch = if is_forked && cue.kind == CueKind::Heal { PARTITIONED } else { branch };
+    let is_drawn = Moment::new(runs, runs.choice(branch), cue.at).time == cue.at;
     match cue.kind {
         CueKind::Converged => None,
         CueKind::Crash | CueKind::Restart => is_drawn.then_some(cue),
-        CueKind::Partition if is_forked && cue.at == at.params.values.faults.cut_at => {
-            let is_first = runs.interventions.iter().all(|at| *at >= cue.at)
-                && runs.followed.iter().all(|it| it.invoked >= cue.at);
-            Some(Cue { starts_episode: is_first, ..cue })
-        }
         CueKind::Heal if is_forked && !is_drawn => None,
         CueKind::Heal => {
             let is_optional = at.run.setup().inputs.is_empty()
@@ -136,15 +141,19 @@ fn lost_write(Causes { params, report }: Causes<'_>) -> Option<Cue> {
     Some(Cue::new(CueKind::WriteLost, at, text).named(tr!("write lost")))
 }
 
-/// Returns the cues of a followed request. An example's write only prepares its read.
-fn request_cues(causes: Causes<'_>, request: &ClientOperation, is_example: bool) -> Vec<Cue> {
-    let (report, sites) = (causes.report, causes.params.texts.sites());
-    let (origin, home) = (causes.origin(request), report.receiver(request));
-    // The picture names the continents of its two sides.
+/// Returns the place of a request from `origin` to the replica `home`. For an example, that is the
+/// continent, which the picture names.
+pub fn region(sites: &Sites, [origin, home]: [NodeId; 2], is_example: bool) -> &str {
     let continent = sites.continent(home.index());
     let continent =
         continent.filter(|_| is_example && sites.region_of(origin) == sites.region_of(home));
-    let region = continent.unwrap_or_else(|| sites.region_name_of(origin));
+    continent.unwrap_or_else(|| sites.region_name_of(origin))
+}
+
+/// Returns the cues of a followed request. An example's write only prepares its read.
+fn request_cues(causes: Causes<'_>, request: &ClientOperation, is_example: bool) -> Vec<Cue> {
+    let (report, home) = (causes.report, causes.report.receiver(request));
+    let region = region(causes.params.texts.sites(), [causes.origin(request), home], is_example);
     let cues = match (request.op, request.ended) {
         (Op::Write(key, value), Some(ended)) if is_example && !has_failed(request) => {
             let value = text::assignment(key, value);
@@ -158,93 +167,22 @@ fn request_cues(causes: Causes<'_>, request: &ClientOperation, is_example: bool)
         .collect()
 }
 
-/// Adds the key messages of the leaves to the cues of a request. If the two generic stores of a
-/// branch show their trade-off, an outcome states it.
-fn add_leaf_runs(
-    cues: &mut Vec<Cue>,
-    causes: Causes<'_>,
-    runs: &LeafRuns,
-    request: &ClientOperation,
-    is_example: bool,
-) {
-    let (settings, mut keys) = (&causes.params.values, Vec::new());
-    let home = causes.report.name(causes.report.receiver(request));
-    for branch in (0..2).filter(|branch| runs.takes(*branch, request.invoked)) {
-        let is_main = runs.control_number(runs.pair(branch)[0]).is_none();
-        let [chosen, other] = runs.pair(branch).map(|index| {
-            let number = runs.control_number(index);
-            let exchange = runs.of_leaf(index).exchange(request).filter(|it| {
-                number.is_none() || is_example && is_read(request) && it.request.invoked == it.due
-            })?;
-            keys.extend(key_messages(exchange, number));
-            Some(&exchange.request)
-        });
-        let (Some(chosen), Some(other), [opening, result, ..]) = (chosen, other, &mut cues[..])
-        else {
-            continue;
-        };
-        let is_consistent = leaf::ALL[runs.pair(branch)[0]].consistent;
-        let (strong, weak) = if is_consistent { (chosen, other) } else { (other, chosen) };
-        let Some(text) = trade_off(branch, strong, weak).filter(|_| settings.is_generic()) else {
-            continue;
-        };
-        if branch != PARTITIONED {
-            opening.text = match is_main {
-                true => tr!(
-                    "With no partition, a client reads at {home}. The low-latency store answers first, while the \
-                     consistent store asks other replicas."
-                ),
-                false => {
-                    tr!("Right after the write, another client reads at {home}.")
-                }
-            };
-            opening.basis = Basis::default();
-        }
-        let at = strong.ended.max(weak.ended).unwrap_or(result.at);
-        if is_main {
-            (result.text, result.at, result.until, result.basis) = (text, at, at, Basis::default());
-        } else {
-            let cue = Cue::new(CueKind::ReadResult, at, text).about(result.actors.clone());
-            cues.push(cue.named(tr!("request" => "read")).outcome());
-        }
+/// Gives the stale read of a short run only the cause that its stage shows, if that is the partition.
+fn shorten_stale_read(cue: &mut Cue, causes: Causes<'_>, runs: &LeafRuns, read: &ClientOperation) {
+    let moment = Moment::new(runs, runs.choice(PARTITIONED), cue.at);
+    if let Some((value, copy)) = moment.missed_copy()
+        && causes.params.values.is_short()
+        && copy.loss == Some(LossReason::Cut)
+        && moment.read().is_some_and(|it| it.request.id == read.id)
+    {
+        let ends = [causes.origin(read), causes.report.receiver(read)];
+        let region = region(causes.params.texts.sites(), ends, true);
+        let new = text::assignment(read.op.key(), value);
+        cue.text = sentences(
+            &tr!("The read from {region} is stale."),
+            &tr!("The write {new} could not cross the partition."),
+        );
     }
-    cues[0] = cues[0].clone().showing(keys);
-}
-
-/// Compares the outcomes of a read, if they show a price of consistency. `strong` is the read in the
-/// consistent store.
-fn trade_off(branch: usize, strong: &ClientOperation, weak: &ClientOperation) -> Option<String> {
-    let took = scene::number::duration(latency(strong).as_us());
-    let is_slower = !strong.is_old_read() && latency(weak) * 2 < latency(strong);
-    Some(match (branch == PARTITIONED, strong.outcome?, weak.stale.is_some()) {
-        (true, Outcome::Refused, true) => {
-            tr!("In the partition, one store refused. The other gave stale data.").to_owned()
-        }
-        (true, Outcome::Unknown, true) => {
-            tr!("In the partition, one store timed out. The other gave stale data.").to_owned()
-        }
-        (false, Outcome::Read(..), true) if is_slower => {
-            tr!("Without a partition, the fresh read took {took}. The fast read was stale.")
-        }
-        (false, Outcome::Read(..), false) if is_slower && weak.answered_by(Time::MAX) => {
-            tr!(
-                "Without a partition, the consistent read took {took}. This time, neither read was stale."
-            )
-        }
-        _ => return None,
-    })
-}
-
-/// Returns the key messages of a request in the main run, or in the control run with a number.
-fn key_messages(exchange: &Exchange, control: Option<usize>) -> Vec<KeyMessage> {
-    let messages = exchange.key_messages().into_iter();
-    messages
-        .filter_map(|it| {
-            let KeyMessage { sent, ended, .. } = it.key_message()?;
-            let (target, ended) = (message_target(control, it.id), ended.min(exchange.end));
-            (sent < ended).then_some(KeyMessage { target, sent, ended })
-        })
-        .collect()
 }
 
 /// Returns true if a note reports that a server has gained or lost its role without an election.

@@ -2,7 +2,7 @@
 //! followed requests, all at the leaf's [one time](super::moment).
 
 use super::followed::{self, is_read};
-use super::layout::{Layout, typography};
+use super::layout::Layout;
 use super::leaf_runs::message_target;
 use super::moment::Moment;
 use super::replay::Exchange;
@@ -12,7 +12,7 @@ use diagram_kit::network::{Actor, Body, ClientBody, Network, NodeBody, Role, Tra
 use diagram_kit::parts::text::{attributes, replica as replica_name};
 use i18n::tr;
 use machine::{NodeId, NodeSet};
-use scene::{Beat, Color, Hit, Playback, Rect, Scene, Style};
+use scene::{Beat, Color, Hit, Playback, Rect, Scene, Style, Typography};
 use sim::LossReason;
 use store_kit::cluster::{
     ClusterAt, LoggedMessage, NEVER_WRITTEN, Purpose, SHOWN_KEY, message_token, process_name, text,
@@ -38,13 +38,12 @@ impl<'a> LeafNetwork<'a> {
         tree: &'a Tree<'a>,
         (index, moment): (usize, &'a Moment<'a>),
         area: Rect,
-        scene: &Scene,
+        text: Typography,
     ) -> Self {
         let report = &tree.at.report;
         let far = followed::far_side(report, report.now);
         let sides = [NodeSet::first(report.servers()).minus(far), far];
-        let line_height = typography(scene).label.font.size + 4.0;
-        let layout = Layout::new(area, sides[0].len().max(far.len()), line_height);
+        let layout = Layout::new(area, sides[0].len().max(far.len()), text);
         Self { tree, index, moment, sides, layout }
     }
 
@@ -94,7 +93,7 @@ impl<'a> LeafNetwork<'a> {
         let first_hit = scene.hits.len();
         // The first replica's name keeps clear of the round trips below it.
         let (below, index) = (
-            self.layout.replica(0, 0).0.offset(0.0, self.layout.radius + 9.0),
+            self.layout.replica(0, (0, 1)).0.offset(0.0, self.layout.radius + 9.0),
             scene.reserved.len(),
         );
         scene.reserved.push(Rect::around(below, 4.0, 4.0));
@@ -110,7 +109,7 @@ impl<'a> LeafNetwork<'a> {
         }
     }
 
-    /// Returns true if requests take this leaf's branch at the playhead.
+    /// Returns true if the leaf shows the events at the playhead.
     pub fn is_current(&self) -> bool {
         self.tree.leaf_runs.takes(self.index / 2, self.tree.at.report.now)
     }
@@ -184,7 +183,7 @@ impl<'a> LeafNetwork<'a> {
             "" => attributes(&[&replica_name(id), &state.unwrap_or_default(), &situation]),
             role => attributes(&[&text::server(id.0), role, &situation]),
         };
-        let (at, side) = self.layout.replica(side, index);
+        let (at, side) = self.layout.replica(side, (index, self.sides[side].len()));
         let mut captions = vec![name.clone()];
         if is_leader && status != Status::Crashed && self.layout.is_large() {
             captions.insert(0, attributes(&[&name, tr!("leader")]));
@@ -231,7 +230,7 @@ impl<'a> LeafNetwork<'a> {
                 let is_over = ended <= self.moment.time;
                 let role = match loss {
                     // A small leaf has room for only the cross of a message that the partition has stopped.
-                    Some(LossReason::Cut) if is_over && !(is_write && self.layout.is_large()) => {
+                    Some(LossReason::Cut) if is_over && !(is_write && self.layout.is_high()) => {
                         Role::Watched
                     }
                     _ if is_write || is_lost || keys.contains(&logged) => Role::Followed,

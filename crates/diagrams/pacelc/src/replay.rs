@@ -4,7 +4,9 @@
 //! records the replicas' states, so that a leaf can rest on one moment while the playhead moves on.
 
 use super::followed::is_read;
+use super::leaf_runs::message_target;
 use super::requests::{Phases, Request};
+use figure::KeyMessage;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{ClientNote, Op, OpId, Outcome, Value};
 use sim::{Setup, World};
@@ -24,7 +26,7 @@ pub type RunSetup = Setup<Cluster<ProductStore>>;
 pub struct Exchange {
     /// The request.
     pub request: ClientOperation,
-    /// The start of the same request in the main run. A busy client starts it later.
+    /// The time at which the client was told to start it. A busy client starts it later.
     pub due: Time,
     /// The replica to which the client sent it.
     pub home: NodeId,
@@ -74,6 +76,16 @@ impl Exchange {
             keys.retain(|it| Some(it.ended) != first);
         }
         if keys.is_empty() { self.messages.iter().take(4).collect() } else { keys }
+    }
+
+    /// Returns the key messages for a cue, in the main run or in the control run with a number.
+    pub fn emphasis(&self, control: Option<usize>) -> Vec<KeyMessage> {
+        let messages = self.key_messages().into_iter().filter_map(|it| {
+            let KeyMessage { sent, ended, .. } = it.key_message()?;
+            let (target, ended) = (message_target(control, it.id), ended.min(self.end));
+            (sent < ended).then_some(KeyMessage { target, sent, ended })
+        });
+        messages.collect()
     }
 }
 
@@ -205,9 +217,8 @@ impl Replay {
         self.record.shown_state(node, time).role == Role::Leader
     }
 
-    /// Returns this run's counterpart of a request in the main run.
-    pub fn exchange(&self, request: &ClientOperation) -> Option<&Exchange> {
-        let key = (request.invoked, request.id.client, request.op);
-        self.exchanges.iter().find(|it| (it.due, it.request.id.client, it.request.op) == key)
+    /// Returns the followed request that was due at a time.
+    pub fn exchange(&self, due: Time, client: NodeId) -> Option<&Exchange> {
+        self.exchanges.iter().find(|it| (it.due, it.request.id.client) == (due, client))
     }
 }

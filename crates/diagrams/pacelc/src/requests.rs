@@ -12,8 +12,11 @@ use store_kit::client_median::client_median;
 use store_kit::cluster::param_groups::{Clients, Pace};
 use store_kit::cluster::{Circumstance, ClientOperation, Record};
 
-/// The index of the branch that requests take during a partition. They take the other otherwise.
+/// The index of the branch that requests take during a partition.
 pub const PARTITIONED: usize = 0;
+
+/// The index of the branch without a partition.
+pub const HEALTHY: usize = 1;
 
 /// The latency by which a failed read is ranked, so that it is slower than every answer.
 pub const NO_ANSWER: Time = Time::MAX;

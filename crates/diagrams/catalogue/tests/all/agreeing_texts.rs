@@ -270,7 +270,9 @@ fn a_heal_plays_until_the_selected_run_has_recovered() {
 #[test]
 fn an_available_store_is_not_likened_to_etcd_and_names_no_key() {
     let mut pacelc = after_change("pacelc", "p", "available");
-    // Only the card of the choice that would restore consistency names it.
+    assert!(!picture(&mut pacelc, "tree").contains("etcd"));
+    // In the summary, only the choice that would restore consistency names it.
+    pacelc.set_panes("summary").expect("a pane");
     assert_eq!(picture(&mut pacelc, "tree").matches("etcd").count(), 1);
     let cues = crate::pacelc_results::steady_after("p", "available").narration().cues;
     let lost = cues.iter().find(|cue| cue.kind == figure::CueKind::WriteLost).expect("a loss");

@@ -54,7 +54,7 @@ fn a_card_names_both_choices_and_claims_no_more_than_its_numbers() {
             ["stale answers (by time)", "per typical read"],
         ),
     ] {
-        let tree = picture(&mut measured(&format!("pacelc?{query}")), "tree");
+        let tree = picture(&mut measured(&format!("pacelc?{query}&panes=pa,pc,el,ec")), "tree");
         assert!(labels.iter().all(|label| tree.contains(label)), "{query}: {tree}");
     }
 }

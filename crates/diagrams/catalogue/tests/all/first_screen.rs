@@ -190,7 +190,7 @@ fn a_diagram_has_at_most_three_tabs() {
         ("flp-triangle", &["Triangle", "Messages"]),
         ("bivalence", &["Overview"]),
         ("cap", &["Cluster"]),
-        ("pacelc", &["Decision tree", "Mechanisms", "Map"]),
+        ("pacelc", &["Your store", "Map"]),
         ("evidence", &["Timeline"]),
         ("guarantees", &["Guarantees"]),
         ("guardian", &["Comparison"]),

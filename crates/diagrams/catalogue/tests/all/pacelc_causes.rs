@@ -335,27 +335,30 @@ fn the_opening_example_has_this_narration() {
     let texts: Vec<_> = cues(link).into_iter().map(|cue| cue.text.replace('\u{a0}', " ")).collect();
     let expected = [
         "A client in Europe writes x = 21.",
-        "With no partition, a client reads at D. The low-latency store answers first, while the \
-         consistent store asks other replicas.",
-        "Without a partition, the fresh read took 96 ms. The fast read was stale.",
+        "The read from America (D) waits for other replicas.",
+        "The read from America returns a fresh value after 96 ms.",
         "A partition separates D and E from A, B and C.",
         "A client in Europe writes x = 61.",
         "The read from America (D) can reach 2 of 5 replicas.",
-        "In the partition, one store refused. The other gave stale data.",
+        "The read from America is refused. D did not know of a leader. Its side of the partition \
+         (D and E) is not a majority.",
     ];
     assert_eq!(texts, expected);
 }
 
 #[test]
-fn the_start_narrates_one_write_and_one_read_for_all_four_stores() {
+fn the_start_narrates_one_write_and_one_read_on_each_branch() {
     let cues = crate::helpers::opening("pacelc").narration().cues;
     let texts: Vec<_> = cues.into_iter().map(|cue| cue.text.replace('\u{a0}', " ")).collect();
     let expected = [
+        "With no partition, a client in Europe writes x = 2.",
+        "A client in America reads at C, which first asks another server.",
+        "The read is fresh, and takes 96 ms.",
         "A partition separates C from A and B.",
         "A client in Europe writes x = 2.",
-        "Right after the write, another client reads at C.",
-        "Without a partition, the fresh read took 96 ms. The fast read was stale.",
-        "In the partition, one store refused. The other gave stale data.",
+        "The read from America (C) can reach 1 of 3 replicas.",
+        "The read from America is refused. C did not know of a leader. Its side of the partition \
+         (C) is not a majority.",
     ];
     assert_eq!(texts, expected);
 }

@@ -1,4 +1,5 @@
-//! Each leaf of `pacelc` performs the same write and the same read with its own store.
+//! Each leaf of `pacelc` performs the same write and the same read with its own store. The chosen
+//! leaves are stages, and the others are small cards.
 
 use crate::agreeing_texts::{after_change, picture};
 use crate::first_screen::{SIZES, draw, main_texts, networks};
@@ -6,7 +7,7 @@ use crate::helpers::{former_start, opening, run};
 use crate::pacelc_results::steady_after;
 use figure::{Action, Figure, Frame};
 use machine::Time;
-use scene::{Item, Playback, Scene};
+use scene::{Item, Playback, Rect, Scene, Target};
 
 /// Returns the clients' outcomes, from the left leaf to the right.
 fn outcomes(figure: &mut Figure) -> String {
@@ -15,6 +16,19 @@ fn outcomes(figure: &mut Figure) -> String {
         ["wrote", "got", "refused", "no answer"].iter().any(|it| text.starts_with(it))
     });
     texts.join(", ").replace('\u{a0}', " ")
+}
+
+/// Makes a figure show all four leaves as stages.
+fn as_stages(mut figure: Figure) -> Figure {
+    figure.set_panes("pa,pc,el,ec").expect("the leaves");
+    figure
+}
+
+/// Returns the areas of the leaves `pa`, `pc`, `el` and `ec`.
+fn places(figure: &mut Figure, size: (f32, f32)) -> [Rect; 4] {
+    let hits = draw(figure, 0, size).hits;
+    let place = |id| hits.iter().find(|hit| hit.target.as_str() == id).expect(id).rect;
+    ["leaf:pa", "leaf:pc", "leaf:el", "leaf:ec"].map(place)
 }
 
 /// Opens the start of release 0.8.0, in which the two branches are parts of one run.
@@ -26,30 +40,93 @@ pub fn in_sequence(keys: &str) -> Figure {
 }
 
 #[test]
-fn the_leaves_play_in_pairs_and_rest_on_their_reads() {
-    let healthy = "wrote 2, got 1: stale, wrote 2, got 2";
+fn the_branches_play_in_turn_and_rest_on_their_reads() {
+    let healthy = "got 1: stale, wrote 2, got 2";
     for (mut figure, partitioned) in [
-        (in_sequence(""), "wrote 3, got 2: stale, wrote 3, refused"),
-        (in_sequence("&scale=25"), "wrote 3, got 2: stale, wrote 3, refused"),
-        (in_sequence("&scale=400"), "wrote 3, got 2: stale, wrote 3, no answer"),
-        (former_start("pacelc"), "wrote 15, got 11: stale, wrote 15, refused"),
+        (in_sequence(""), "got 2: stale, wrote 3, refused"),
+        (in_sequence("&scale=25"), "got 2: stale, wrote 3, refused"),
+        (in_sequence("&scale=400"), "got 2: stale, wrote 3, no answer"),
     ] {
         assert_eq!(outcomes(&mut figure), format!("{partitioned}, {healthy}"));
         figure.seek(Time::ms(3_900));
         assert_eq!(outcomes(&mut figure), healthy);
     }
+    assert_eq!(
+        outcomes(&mut as_stages(former_start("pacelc"))),
+        "wrote 15, got 11: stale, wrote 15, refused, wrote 2, got 1: stale, wrote 2, got 2"
+    );
 }
 
 #[test]
 fn at_the_start_every_leaf_stores_1_and_writes_2() {
     for (id, value) in [("scale", "100"), ("scale", "25"), ("scale", "400"), ("p", "available")] {
-        let mut figure = after_change("pacelc", id, value);
+        let mut figure = as_stages(after_change("pacelc", id, value));
         let expected = ["got 1: stale", "refused", "got 1: stale", "got 2"];
         let expected = expected.map(|read| format!("wrote 2, {read}")).join(", ");
         assert_eq!(outcomes(&mut figure), expected, "{id}={value}");
-        figure.seek(Time::ms(5_900));
+        figure.seek(Time::ms(1_990));
         assert_eq!(values(&mut figure), ["111"; 4], "{id}={value}");
     }
+}
+
+#[test]
+fn at_the_start_only_one_stage_moves_at_a_time() {
+    for (id, value) in [("scale", "100"), ("scale", "400"), ("p", "available"), ("e", "fast")] {
+        let mut figure = after_change("pacelc", id, value);
+        let (narration, mut movers) = (figure.narration(), Vec::new());
+        let mut earlier = vec!["111".to_owned(); 2];
+        for ms in (1..narration.duration_ms()).step_by(100) {
+            figure.seek(narration.time_after(ms));
+            let present = values(&mut figure);
+            movers.extend((0..2).filter(|stage| present[*stage] != earlier[*stage]));
+            earlier = present;
+        }
+        movers.dedup();
+        assert_eq!(movers, [1, 0], "{id}={value}");
+    }
+}
+
+#[test]
+fn a_click_on_a_card_makes_it_the_stage_in_its_own_place() {
+    for size in SIZES {
+        let mut figure = opening("pacelc");
+        let before = places(&mut figure, size);
+        for id in ["leaf:pa", "leaf:el"] {
+            let item = figure.menu(&Target::parse(id)).remove(0);
+            figure.apply_action(&item.action).expect("a choice");
+            while figure.work(10_000) {}
+        }
+        assert_eq!(figure.report().headline.title, "Your store is PA/EL");
+        let (after, area) = (places(&mut figure, size), |it: Rect| it.w * it.h);
+        for index in [0, 2] {
+            let (card, stage) = (before[index], after[index]);
+            assert!(stage.covers(card) && area(stage) > 3.0 * area(card), "{size:?}");
+            assert!(before[index + 1].inset(-0.1, -0.1).covers(after[index + 1]), "{size:?}");
+        }
+    }
+}
+
+#[test]
+fn the_tree_spells_the_name() {
+    let scene = draw(&mut opening("pacelc"), 0, SIZES[0]);
+    let letter = |pair: &[Item]| match pair {
+        [Item::Rect { rect, .. }, Item::Text { text, .. }] if rect.w < 30.0 => Some(text.clone()),
+        _ => None,
+    };
+    let letters: Vec<_> = scene.items.windows(2).filter_map(letter).collect();
+    assert_eq!(letters.concat().replace(char::is_numeric, ""), "PEACLC");
+}
+
+#[test]
+fn a_card_shows_the_value_that_its_stale_read_has_missed() {
+    let causes = |mut figure: Figure| {
+        let mut texts = main_texts(&mut figure);
+        texts.retain(|it| it.starts_with("2 is") || it.starts_with("2 was"));
+        texts
+    };
+    assert_eq!(causes(opening("pacelc")), ["2 is blocked", "2 is on its way"]);
+    // At this loss, neither read gets an answer.
+    assert_eq!(causes(after_change("pacelc", "loss", "25%")), [""; 0]);
 }
 
 /// Returns the values of each leaf's replicas.
@@ -64,9 +141,9 @@ fn only_the_chosen_leaf_of_the_partition_shows_the_main_run_of_the_start() {
     let main_runs = |mut figure: Figure| -> Vec<bool> {
         networks(&mut figure, 0, SIZES[0]).iter().map(|it| it.is_main_run).collect()
     };
-    assert_eq!(main_runs(opening("pacelc")), [false, true, false, false]);
-    assert_eq!(main_runs(after_change("pacelc", "part", "none")), [false, true, false, true]);
-    assert_eq!(main_runs(in_sequence("")), [false, true, false, true]);
+    assert_eq!(main_runs(opening("pacelc")), [true, false]);
+    assert_eq!(main_runs(after_change("pacelc", "part", "none")), [true, true]);
+    assert_eq!(main_runs(in_sequence("")), [true, true]);
 }
 
 #[test]
@@ -85,11 +162,14 @@ fn the_healthy_branch_of_the_start_agrees_with_the_run_without_a_partition() {
 
 #[test]
 fn the_result_of_the_start_names_the_class() {
-    for (id, value, class) in
-        [("scale", "200", "PC/EC"), ("p", "available", "PA/EC"), ("e", "fast", "PC/EL")]
-    {
-        let title = after_change("pacelc", id, value).report().headline.title;
-        assert_eq!(title, format!("Your store is {class}"));
+    for (id, value, plain, class) in [
+        ("scale", "200", "Never stale", "PC/EC"),
+        ("p", "available", "Stale in a partition", "PA/EC"),
+        ("e", "fast", "Fast, but stale", "PC/EL"),
+        ("loss", "50%", "Requests failed", "PC/EC"),
+    ] {
+        let headline = after_change("pacelc", id, value).report().headline;
+        assert_eq!(headline.lines(), (plain, Some(&*format!("Your store is {class}"))));
     }
     assert_eq!(in_sequence("").report().headline.title, "Not available");
 }
@@ -113,17 +193,15 @@ fn the_summary_alone_has_the_outcomes_and_marks_the_two_choices() {
 }
 
 #[test]
-fn a_phone_shows_the_leaves_in_pairs_with_their_values() {
+fn a_phone_shows_the_whole_tree_with_its_values() {
     let (mut figure, (width, height)) = (opening("pacelc"), SIZES[2]);
-    let tabs = figure.pane_tabs(Frame { width, height, view: 0, zoom: 1.0 });
-    let labels: Vec<_> = tabs.iter().map(|tab| tab.label).collect();
-    assert_eq!(labels, ["Partition", "No partition", "Decision tree"]);
+    assert_eq!(figure.pane_tabs(Frame { width, height, view: 0, zoom: 1.0 }), []);
     let count = |wanted: &str, scene: &Scene| {
         let is_wanted = |it: &&Item| matches!(it, Item::Text { text, .. } if text == wanted);
         scene.items.iter().filter(is_wanted).count()
     };
     let scene = draw(&mut figure, 0, SIZES[2]);
-    assert_eq!(["1", "wrote 2", "America"].map(|it| count(it, &scene)), [2, 2, 1]);
+    assert_eq!(["1", "wrote 2", "got 1: stale"].map(|it| count(it, &scene)), [1, 2, 2]);
 }
 
 #[test]
@@ -140,14 +218,14 @@ fn a_resting_leaf_shows_a_readers_crash() {
 fn a_leaf_that_is_not_chosen_performs_a_script_like_the_run_that_chooses_it() {
     let link = "pacelc?pace=manual&values=ordered&jitter=0%&ev=ic1-1@2,ic1-1@3,ic5-0@3.03";
     for choice in ["consistent", "fast"] {
-        let found = outcomes(&mut run(&format!("{link}&e={choice}")));
+        let found = outcomes(&mut as_stages(run(&format!("{link}&e={choice}"))));
         assert_eq!(found, "wrote 2, got 1: stale, wrote 2, got 2", "{choice}");
     }
 }
 
 #[test]
 fn a_readers_request_reaches_both_leaves_of_its_branch() {
-    let mut figure = in_sequence("");
+    let mut figure = as_stages(in_sequence(""));
     figure.seek(Time::s(3));
     let before = outcomes(&mut figure);
     figure.apply_action(&Action::Intervene("ic1-1".to_owned())).expect("a write");
@@ -190,18 +268,19 @@ fn random_losses_stay_marked_in_the_leaves_without_a_partition() {
 }
 
 #[test]
-fn only_the_tree_narrates_the_stores_that_are_not_chosen() {
+fn only_the_tree_narrates_the_run_without_a_partition() {
     let figure = opening("pacelc");
-    let compares =
-        |view| figure.narration_of(view).cues.iter().any(|it| it.text.contains("The other gave"));
-    assert_eq!([0, 2].map(compares), [true, false]);
+    let has_branch = |view| {
+        figure.narration_of(view).cues.iter().any(|it| it.text.contains("With no partition"))
+    };
+    assert_eq!([0, 2].map(has_branch), [true, false]);
 }
 
 #[test]
-fn beside_a_product_a_leaf_names_its_generic_store() {
+fn beside_a_product_a_card_says_that_its_store_is_generic() {
     let texts = main_texts(&mut run("pacelc?db=etcd"));
-    let count = |start| texts.iter().filter(|it| it.starts_with(start)).count();
-    assert_eq!(["etcd model", "Generic: ", "Cassandra"].map(count), [2, 2, 0]);
+    let count = |part| texts.iter().filter(|it| it.contains(part)).count();
+    assert_eq!(["etcd model", "(generic)", "Cassandra"].map(count), [2, 2, 0]);
 }
 
 #[test]
@@ -213,9 +292,9 @@ fn the_start_has_one_latency_for_the_result_and_its_leaf() {
     // The two round trips and the client's own link add up to the read's time.
     assert_eq!(
         texts.lines().filter(|it| it.ends_with(" ms")).collect::<Vec<_>>(),
-        ["1 ms", "96 ms", "69 ms", "26 ms"]
+        ["1 ms", "after 96 ms", "69 ms", "26 ms"]
     );
-    assert!(texts.contains("Cassandra") && !texts.contains("MongoDB"), "{texts}");
+    assert!(texts.contains("etcd") && !texts.contains("MongoDB"), "{texts}");
 }
 
 #[test]
@@ -230,7 +309,7 @@ fn a_replica_is_pale_only_if_that_explains_an_outcome() {
 #[test]
 fn the_fast_leaf_rests_while_its_replica_has_the_old_value() {
     for choice in ["consistent", "available"] {
-        let found = values(&mut after_change("pacelc", "p", choice));
+        let found = values(&mut as_stages(after_change("pacelc", "p", choice)));
         assert!(found[2].starts_with('2') && found[2].ends_with('1'), "{choice}: {found:?}");
         assert_eq!(found[3], "222");
     }
@@ -253,7 +332,7 @@ fn marks_count_the_readers_reads_once_there_are_several() {
         let hits = draw(&mut run(&format!("{link}{more}")), 0, SIZES[0]).hits;
         hits.iter().filter(|hit| hit.symbol == "tree-request").count()
     });
-    assert_eq!(rows, [0, 0, 2]);
+    assert_eq!(rows, [0, 0, 1]);
 }
 
 #[test]
@@ -312,7 +391,10 @@ fn the_map_follows_the_reader_of_the_leaves() {
 #[test]
 fn a_leaf_offers_only_products_that_behave_like_it() {
     let bounded = picture(&mut after_change("pacelc", "e", "fast"), "tree");
-    assert!(bounded.contains("Bounded staleness (PC)") && bounded.contains("refused"), "{bounded}");
+    assert!(
+        bounded.contains("Lagging replicas refuse") && bounded.contains("refused"),
+        "{bounded}"
+    );
     assert_eq!(bounded.matches("DynamoDB").count(), 1, "{bounded}");
     for (id, value) in [("e", "fast"), ("p", "available")] {
         let mut figure = after_change("pacelc", id, value);
@@ -335,7 +417,7 @@ fn a_product_appears_only_below_the_letters_of_its_own_class() {
     for keys in ["", "&p=available", "&e=fast", "&p=available&e=fast"] {
         for start in &starts {
             let (mut letters, mut products) = (String::new(), 0);
-            for text in main_texts(&mut run(&format!("{start}{keys}"))) {
+            for text in main_texts(&mut run(&format!("{start}{keys}&panes=summary"))) {
                 let last = text.rsplit('(').next().unwrap_or_default().trim_end_matches(')');
                 if last.split('/').all(|it| ["PA", "PC", "EL", "EC"].contains(&it)) {
                     last.clone_into(&mut letters);

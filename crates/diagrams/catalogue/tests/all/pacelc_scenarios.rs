@@ -24,7 +24,7 @@ fn a_stale_read_at_a_follower_is_the_result_at_every_scale() {
         assert!(reason.text.contains("The answer came from B"), "{}", reason.text);
         assert!(text.contains("asks B for x") && text.contains("the old value x = 1"), "{text}");
         assert!(!text.contains("partition"), "{text}");
-        assert_eq!(picture(&mut figure, "tree").matches("All clients").count(), 2);
+        assert_eq!(picture(&mut figure, "tree").matches("All clients").count(), 1);
         figure.seek(machine::Time::ms(6_050));
         for (view, label) in [("tree", "got 1: stale"), ("map", "Read from London")] {
             let texts = picture(&mut figure, view).replace('\n', " ");

@@ -1,0 +1,111 @@
+//! Draws a leaf as a *stage*: its replicas and clients in motion, above the price of its choice.
+
+use super::followed::{has_failed, is_read, latency};
+use super::layout::typography;
+use super::leaf::{self, Card};
+use super::moment::Moment;
+use super::network::LeafNetwork;
+use super::products;
+use super::requests::PARTITIONED;
+use super::tree::Tree;
+use diagram_kit::target::ClusterTarget;
+use i18n::tr;
+use machine::Time;
+use scene::layout::Span::{Fixed, Share};
+use scene::{Color, Hit, Rect, Scene, Style};
+
+/// The height of the tick for a lost write, and the distance between two ticks.
+const TICK_HEIGHT: f32 = 4.0;
+const TICK_SPACING: f32 = 2.4;
+
+/// The height of the bar of a short run's read.
+const BAR_HEIGHT: f32 = 6.0;
+
+impl Tree<'_> {
+    /// Draws the leaf with an index into `area`.
+    pub fn draw_stage(
+        &self,
+        (index, cards): (usize, &[Card; 4]),
+        area: Rect,
+        is_in_tree: bool,
+        scene: &mut Scene,
+    ) {
+        let (card, settings, text) = (&cards[index], &self.at.params.values, typography(area));
+        let meters = match area.h {
+            _ if settings.is_short() => BAR_HEIGHT,
+            345.0.. => 66.0,
+            290.0.. => 46.0,
+            _ => 20.0,
+        };
+        let lost = self.lost_writes.filter(|_| card.is_chosen() && index / 2 == PARTITIONED);
+        // A low stage needs the room of the example products for its replicas.
+        let has_footer = settings.is_short() || !settings.is_generic() || area.h >= 250.0;
+        let margin = (area.w * 0.035).clamp(4.0, 10.0);
+        let [title, network, _, meters, loss, footer] = area.inset(margin, 3.0).rows(
+            [
+                Fixed(text.heading.font.size * 1.9),
+                Share(1.0),
+                Fixed(4.0),
+                Fixed(meters),
+                Fixed(if lost.is_some() { 16.0 + TICK_HEIGHT } else { 0.0 }),
+                Fixed(if has_footer { products::HEIGHT + margin / 2.0 } else { 2.0 }),
+            ],
+            0.0,
+        );
+        let moment = Moment::new(self.leaf_runs, index, self.at.report.now);
+        let drawing = LeafNetwork::new(self, (index, &moment), network, text);
+        let latest = moment.begun().last().map(|it| drawing.describe(it));
+        let latest = latest.map(|line| tr!("log line as a sentence" => "{line}."));
+        card.draw_frame(area, is_in_tree, scene);
+        card.draw_title(title, (text.heading, is_in_tree), settings, scene);
+        card.add_hits(area, &latest.unwrap_or_default(), settings, scene);
+        drawing.draw_zones(scene);
+        drawing.draw_outcomes(scene);
+        drawing.name_regions(scene);
+        drawing.draw(scene, &mut |network, scene| {
+            drawing.draw_round_trips(network, card.source, scene);
+        });
+        drawing.draw_date(scene);
+        let full = self.bar_scale(index / 2, cards);
+        let has_note = settings.is_short() && drawing.draw_reads([meters, footer], full, scene);
+        if !settings.is_short() {
+            card.draw_meters(meters, full, self.play, scene);
+        }
+        if let Some(count) = lost {
+            draw_lost_writes(count, loss, scene);
+        }
+        if has_footer && !has_note && (is_in_tree || !settings.is_short()) {
+            products::draw(card, footer, !is_in_tree, settings, scene);
+        }
+    }
+
+    /// Returns the latency that fills the bars of a branch.
+    fn bar_scale(&self, branch: usize, cards: &[Card; 4]) -> Time {
+        let slowest = |index: usize| {
+            if !self.at.params.values.is_short() {
+                return cards[index].tally.median_read;
+            }
+            let all = self.leaf_runs.of_leaf(index).exchanges.iter();
+            let own = all.filter(|it| self.leaf_runs.takes(branch, it.due)).map(|it| &it.request);
+            // A fast read must not fill its bar only because the slow one has failed.
+            let round_trip = self.at.params.texts.sites().diameter();
+            own.filter(|it| is_read(it) && !has_failed(it)).map(latency).chain([round_trip]).max()
+        };
+        let slowest = slowest(2 * branch).max(slowest(2 * branch + 1)).unwrap_or_default();
+        Time::us(self.play.scale(leaf::ALL[2 * branch].id, slowest.as_us()))
+    }
+}
+
+/// Writes the number of lost writes above one tick for each, as far as they fit.
+fn draw_lost_writes(lost: usize, area: Rect, scene: &mut Scene) {
+    let (line, ticks) = area.split_top(area.h - TICK_HEIGHT);
+    for index in 0..lost.min((ticks.w / TICK_SPACING) as usize) {
+        let x = ticks.x + TICK_SPACING * index as f32;
+        scene.rect(Rect { x, w: TICK_SPACING / 2.0, ..ticks }, 0.0, Style::fill(Color::Red));
+    }
+    let long = tr!("{count} acknowledged write lost" | "{count} acknowledged writes lost" % lost);
+    let short = tr!("{count} write lost" | "{count} writes lost" % lost);
+    let style = scene::TextStyle::new(13.0).bold().color(Color::Red);
+    let rect = scene.fit_text(line, &[&long, &short], style);
+    scene.add_hit(Hit::pointer_only(ClusterTarget::LostWrites, long, rect));
+}
