@@ -92,7 +92,10 @@ impl Lanes<'_> {
             if let Some(&first) = stage.services.first().filter(|_| !scene.print) {
                 let last = stage.services[stage.services.len() - 1];
                 let level = layout.place(first).center.lerp(layout.place(last).center, 0.5).y;
-                self.draw_button(first, Point::new(layout.column(index).right(), level), scene);
+                // The last button stays clear of the clients.
+                let inset = if index + 1 == layout.stages.len() { 8.0 } else { 0.0 };
+                let at = Point::new(layout.column(index).right() - inset, level);
+                self.draw_button(first, at, scene);
             }
         }
     }
