@@ -19,7 +19,7 @@ fn manual_deliveries_prevent_a_decision() {
     reader.wait_for_targets();
     for count in 1..=12 {
         deliver_keeping_bivalence(&reader);
-        reader.wait_for_text(".time", &format!("delivery {count}"));
+        reader.wait_for_time(&format!("delivery {count}"));
     }
     reader.wait_for_verdict("undecided");
     reader.wait_for_verdict("fair so far");
@@ -39,7 +39,7 @@ fn the_reader_can_make_a_process_suspect_the_coordinator() {
            .find(el => /^p[23] suspects p1: /.test(el.ariaLabel)); \
          button?.click(); return button !== undefined",
     );
-    reader.wait_for_text(".time", "delivery 1");
+    reader.wait_for_time("delivery 1");
     reader.assert_no_errors("after a suspicion");
 }
 
@@ -69,7 +69,7 @@ fn a_digit_key_delivers_a_message_and_the_adversary_can_take_over() {
     let reader = Reader::new(Screen::PHONE, Theme::Dark, "bivalence/?player=hand");
     reader.wait_for_targets();
     reader.press('1');
-    reader.wait_for_text(".time", "delivery 1");
+    reader.wait_for_time("delivery 1");
     reader.press_named("Let the adversary play");
     reader.wait_for_metric("deliveries without a decision", "value > 1");
     reader.pause();
@@ -101,7 +101,7 @@ fn a_tap_delivers_a_message_but_a_swipe_does_not() {
         reader.swipe(&[(x, y), (x + 30.0, y), (x + 120.0, y + 10.0)]);
         let (x, y) = middle();
         reader.swipe(&[(x, y), (x, y - 30.0), (x, y - 120.0)]);
-        reader.wait_for_text(".time", "delivery 0");
+        reader.wait_for_time("delivery 0");
         assert_eq!(reader.count(".menu"), 0, "panes={panes}: a swipe opened a menu");
         // The swipe has scrolled the page, and its momentum may still do so.
         reader.wait_for("the top of the page", stays_at_top);
@@ -110,7 +110,7 @@ fn a_tap_delivers_a_message_but_a_swipe_does_not() {
     let has_delivery = format!("return document.querySelector(\"{delivery}\")");
     reader.wait_for("the picture's buttons", &has_delivery);
     reader.tap(delivery);
-    reader.wait_for_text(".time", "delivery 1");
+    reader.wait_for_time("delivery 1");
     reader.assert_no_errors("after touch input");
 }
 
@@ -119,7 +119,7 @@ fn a_tap_delivers_a_message_but_a_swipe_does_not() {
 fn dragging_scrolls_the_tree() {
     let reader = Reader::without_motion("bivalence/?t=12&panes=summary");
     reader.wait_for_targets();
-    reader.wait_for_text(".time", "delivery 12");
+    reader.wait_for_time("delivery 12");
     let point_in_picture = |x_fraction: f64, y_fraction: f64| {
         let script = "const { left, top, width, height } = document.querySelector('.area').getBoundingClientRect(); \
                       return [left + width * arguments[0], top + height * arguments[1]]";
@@ -132,9 +132,9 @@ fn dragging_scrolls_the_tree() {
     let two_rows = reader.run(rows, &[]).as_f64().expect("rows") + 4.0;
     let (x, y) = point_in_picture(0.03, 0.4);
     reader.drag(&[(x, y), (x, y + two_rows / 2.0), (x, y + two_rows)]);
-    reader.wait_for_text(".time", "delivery 10");
+    reader.wait_for_time("delivery 10");
     reader.drag(&[(x, y + two_rows), (x, y)]);
-    reader.wait_for_text(".time", "delivery 12");
+    reader.wait_for_time("delivery 12");
     reader.assert_no_errors("after dragging");
 }
 
@@ -150,7 +150,7 @@ fn a_click_on_an_earlier_state_replaces_the_caption_of_the_opening() {
            .find(el => el.ariaLabel.includes('31 deliveries')); \
          button?.click(); return button !== undefined",
     );
-    reader.wait_for_text(".time", "delivery 31");
+    reader.wait_for_time("delivery 31");
     reader.wait_for_text(".caption", "The adversary can repeat them forever");
 }
 

@@ -122,7 +122,7 @@ fn the_event_log_lists_events_and_seeks_to_them() {
     reader.seek(0.7);
     reader.wait_for_text(".feed", "a partition separates D and E from A, B and C");
     reader.press_named("0.500 s");
-    reader.wait_for_text(".time", "0.500 s");
+    reader.wait_for_time("0.500 s");
     reader.press_named("Legend");
     reader.wait_for(
         "the legend symbols",

@@ -81,7 +81,8 @@ fn two_figures_on_a_page_are_independent() {
         "the second to play",
         "return parseFloat(document.querySelector('#second .time').textContent) > 2",
     );
-    assert_eq!(reader.text("#figure .time"), "1.000 s");
+    let first = "return document.querySelector('#figure .time').textContent";
+    assert_eq!(reader.run(first, &[]), "1.000 s");
     reader.assert_no_errors("with two figures");
 }
 

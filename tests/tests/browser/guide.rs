@@ -25,12 +25,12 @@ impl Reader {
     /// Waits until the page shows a step: its caption, its moment and its view.
     pub fn wait_for_step(&self, step: &Step) {
         self.wait_for_text(".caption .serif", &step.caption);
-        let time = format!(
-            "return Math.abs(document.querySelector('.track input').value - {}) < 1000 \
-                            && document.querySelector('.play').ariaLabel !== 'Pause'",
-            step.at.as_us()
-        );
-        self.wait_for("a pause at the step", &time);
+        self.wait_until("a pause at the step", || {
+            let distance =
+                self.ask_player(&format!("Math.abs(player.now() - {})", step.at.as_us()));
+            distance.as_f64().is_some_and(|it| it < 1000.0)
+                && self.run("return document.querySelector('.play').ariaLabel", &[]) != "Pause"
+        });
         let (link, _) = params::Link::parse(&step.link);
         let entry = lab::open::entry(&link.diagram).expect("a diagram");
         let view = entry.view_index(step.view.as_deref()).expect("a view");

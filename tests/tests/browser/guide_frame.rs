@@ -192,8 +192,11 @@ fn a_short_phone_shows_the_essentials_at_once_and_keeps_the_picture_in_view() {
         let example = lessons::of(entry.id).first_example();
         reader.open_page(&format!("{}/", entry.id));
         reader.wait_for_step(&example.opening());
-        assert_in_view(entry.id, &[".area", ".caption", ".play", ".guide-me", ".headline"]);
-        assert!(reader.number("return document.querySelector('.area').clientHeight") >= 300.0);
+        assert_in_view(
+            entry.id,
+            &[".purpose", ".area", ".caption", ".play", ".guide-me", ".headline"],
+        );
+        assert!(reader.number("return document.querySelector('.area').clientHeight") >= 330.0);
 
         if let Some(slider) = reader.run(SCROLL_TO_SLIDER, &[]).as_str() {
             reader.wait_for_frames();

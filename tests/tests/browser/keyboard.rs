@@ -27,7 +27,7 @@ fn the_keyboard_controls_interventions_and_playback() {
     reader.press(key::SPACE);
     reader.wait_for("a pause", "return document.querySelector('.play').ariaLabel === 'Play'");
     reader.press(key::HOME);
-    reader.wait_for_text(".time", "0.000 s");
+    reader.wait_for_time("0.000 s");
 
     // Choose the second item of a replica's menu.
     tab_to(&reader, "Replica E");
@@ -39,12 +39,15 @@ fn the_keyboard_controls_interventions_and_playback() {
     // The action has started playback.
     reader.seek(0.0);
 
-    // An arrow key moves the playhead by 1/50 of the run. P partitions the network and H heals it.
+    // An arrow key moves the playhead by 1/50 of the track. P partitions the network and H heals it.
     tab_to(&reader, "Time in the run");
     for _ in 0..7 {
         reader.press(key::RIGHT);
     }
-    reader.wait_for_text(".time", "0.560 s");
+    let is_moved = "const { value, min, max } = document.querySelector('.track input'); \
+                    return Math.abs((value - min) / (max - min) - 7 / 50) < 0.005";
+    reader.wait_for("seven steps", is_moved);
+    reader.seek(0.56);
     reader.press('p');
     assert_eq!(reader.interventions(), ["pause E", "partition D and E from the others"]);
     reader.seek(0.8);
@@ -55,7 +58,7 @@ fn the_keyboard_controls_interventions_and_playback() {
     reader.pause();
     reader.press('.');
     reader.press(key::HOME);
-    reader.wait_for_text(".time", "0.000 s");
+    reader.wait_for_time("0.000 s");
     reader.press('.');
     reader.wait_for_text(".say", "0.560 s:");
     reader.press(']');

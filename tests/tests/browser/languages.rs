@@ -27,10 +27,10 @@ fn switch_to(reader: &Reader, tag: &str) {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_switch_opens_the_same_moment_in_both_directions() {
     let reader = Reader::without_motion("cap/?mode=cp&seed=9&t=2.5#place");
-    reader.wait_for_text(".time", "2.500");
+    reader.wait_for_time("2.500");
     for (tag, folder) in [(TAG, "zh-Hans/"), ("en", "")] {
         switch_to(&reader, tag);
-        reader.wait_for_text(".time", "2.500");
+        reader.wait_for_time("2.500");
         let address = reader.address();
         assert!(address.starts_with(&format!("{}{folder}cap/?", site::url())), "{address}");
         for part in ["mode=cp", "seed=9", "t=2.5", "#place"] {

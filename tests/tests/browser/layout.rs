@@ -10,7 +10,7 @@ use suite::site;
 /// each is shown.
 const SCRUB: &str = "const [range] = findAll('.track input'); \
     for (let part = 0; part <= 6; part++) { \
-      range.value = range.max * part / 6; \
+      range.value = (range.min * (6 - part) + range.max * part) / 6; \
       range.dispatchEvent(new Event('input')); \
       for (const frame of [1, 2, 3]) await new Promise(requestAnimationFrame); \
     }";

@@ -32,9 +32,9 @@ fn a_copied_link_opens_an_identical_run() {
     let path = link.strip_prefix(site::url()).expect("a link to this site");
     let receiver = Reader::new(Screen::PHONE, Theme::Dark, path);
     assert_eq!(receiver.run_hash(), sender.run_hash());
-    receiver.wait_for_text(".time", "1.200 s");
+    receiver.wait_for_time("1.200 s");
     assert_eq!(receiver.interventions(), ["crash D", "partition D and E from the others"]);
-    assert_eq!(receiver.text(".time"), sender.text(".time"));
+    assert_eq!(receiver.shown_time(), sender.shown_time());
 
     // The address bar follows the run, and includes the time only while playback is paused.
     sender.wait_for("the run in the address", "return location.search.includes('pDE@1.2')");
@@ -104,7 +104,7 @@ fn a_run_that_exceeds_its_limits_shows_a_notice() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_moment_far_into_a_long_run_is_shown_as_soon_as_it_is_computed() {
     let reader = Reader::on_desktop("cap/?mode=cp&n=31&hb=5ms&len=60s&t=50");
-    reader.wait_for_text(".time", "50.000 s");
+    reader.wait_for_time("50.000 s");
     reader.wait_for_metric("leaders elected", "value > 0");
     // Playback is paused, so the address keeps the time.
     assert!(reader.address().ends_with("&t=50"), "{}", reader.address());

@@ -111,3 +111,46 @@ fn share_chooses_the_panes_of_its_links_and_pictures() {
     assert!(reader.wait_for_download("modes.svg").contains("panes=summary"));
     reader.assert_no_errors("after the choice");
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_page_has_its_summary_as_a_tab_which_its_link_and_its_embed_code_keep() {
+    let reader = Reader::without_motion("cap/");
+    reader.wait_for_text(OPEN_TAB, "Cluster");
+    let picture = reader.picture_hash();
+    reader.click(".pane-tabs button:last-child");
+    reader.wait_for_picture_change(&picture);
+    reader.wait_until("the tab's key", || reader.address().contains("tab=summary"));
+    reader.reload();
+    reader.wait_for_text(OPEN_TAB, "Summary");
+
+    reader.press_named("Share");
+    let fields = "const values = [...document.querySelectorAll('.copy :is(input,textarea)')].map(it => it.value); \
+        return values[0]?.includes('tab=summary') && values";
+    let fields = strings(&reader.wait_for("the links", fields));
+    assert!(!fields[0].contains("panes="), "{}", fields[0]);
+    let element = fields.iter().find(|it| it.contains("<bivalent-figure live-caption"));
+    assert!(element.is_some_and(|it| it.contains("panes=summary")), "{fields:?}");
+
+    // Neither chosen panes nor an embedded figure gain tabs.
+    reader.open_page("cap/?panes=stage");
+    reader.wait_for_targets();
+    assert_eq!(reader.count(".pane-tabs button"), 0);
+    let host = open_in_column(Screen::DESKTOP, "<bivalent-figure src='cap'></bivalent-figure>");
+    wait_until_true(&host, "shown('.hits button').length && !shown('.pane-tabs').length");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_tabs_the_picture_and_the_caption_share_one_margin() {
+    let margins = "const box = css => document.querySelector(css).getBoundingClientRect(); \
+        const [row, area] = [box('.playback'), box('.area')], paneMargin = 5; \
+        const label = new Range(); label.selectNodeContents(document.querySelector('.pane-tabs button')); \
+        const lefts = [label.getBoundingClientRect().left, area.left + paneMargin, box('.caption .words').left, box('.play').left]; \
+        return new Set([...lefts.map(left => left - row.left), row.right - area.right + paneMargin].map(Math.round)).size";
+    for screen in [Screen::DESKTOP, Screen::PHONE] {
+        let reader = Reader::new(screen, Theme::Light, "cap/");
+        reader.wait_for_text(OPEN_TAB, "Cluster");
+        assert_eq!(reader.run(margins, &[]), 1, "at {} pixels", screen.width);
+    }
+}

@@ -125,3 +125,23 @@ fn the_glide_after_a_step_is_neither_painted_whole_nor_reported_in_every_frame()
         "35 frames had {paintings} paintings and {reports} reports"
     );
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_track_fits_the_story_and_still_reaches_the_end_of_the_run() {
+    let reader = Reader::without_motion("quorums/?len=5s");
+    let fits = "const { min, max } = document.querySelector('.track input'); \
+                return min > 0 && max < 2.5e6";
+    reader.wait_for("the story's track", fits);
+    assert!(!reader.is_shown(".time"));
+    reader.run("document.querySelector('.track input').focus()", &[]);
+    reader.press(suite::browser::key::END);
+    let value = "return document.querySelector('.track input').ariaValueText.startsWith('5.000')";
+    reader.wait_for("the accessible value", value);
+    assert_eq!(reader.run(fits, &[]), true);
+    reader.press_named("Stepping and speed");
+    reader.wait_for_text(".time", "5.000 s");
+    // The track grows when the reader goes beyond the story.
+    reader.seek(4.0);
+    assert_eq!(reader.run(fits, &[]), false);
+}

@@ -6,6 +6,18 @@ use std::ops::Deref;
 use suite::browser::{Browser, BrowserConfig, Screen, Theme, key};
 use suite::site;
 
+/// Defines `slideTo(microseconds)`, which moves the time slider. It first drags the slider close to
+/// both ends, so that the track grows to the whole run and each position is its time.
+pub const SLIDE_TO: &str = "const slideTo = time => { \
+      const range = document.querySelector('.track input'), step = Number(range.step); \
+      const drag = value => { \
+        range.value = value; \
+        for (const type of ['input', 'change']) range.dispatchEvent(new Event(type)); \
+      }; \
+      for (const round of [1, 2, 3]) { drag(Number(range.min) + step); drag(range.max - step); } \
+      drag(time); \
+    };";
+
 /// A browser with helpers for the site's pages. Some test modules add methods for their feature.
 pub struct Reader(Browser);
 
@@ -101,9 +113,20 @@ impl Reader {
         self.run(script, &[json!(css)]) == json!(true)
     }
 
+    /// Returns the text of the playhead's time, which a page has in the dropdown of its playback bar.
+    pub fn shown_time(&self) -> String {
+        let text = self.run("return document.querySelector('.time').textContent", &[]);
+        text.as_str().expect("a time").replace('\u{a0}', " ")
+    }
+
+    /// Waits until the playhead's time contains this text.
+    pub fn wait_for_time(&self, text: &str) {
+        self.wait_until(text, || self.count(".time") > 0 && self.shown_time().contains(text));
+    }
+
     /// Returns the displayed playhead time, in seconds.
     pub fn playhead(&self) -> f64 {
-        let text = self.text(".time");
+        let text = self.shown_time();
         text.trim_end_matches(" s").parse().unwrap_or_else(|_| panic!("{text} is not a time"))
     }
 
@@ -119,10 +142,7 @@ impl Reader {
     /// Pauses playback, moves the playhead, and waits until the page shows the new time.
     pub fn seek(&self, seconds: f64) {
         self.pause();
-        let script = "const range = document.querySelector('.track input'); \
-                      range.value = arguments[0] * 1e6; \
-                      range.dispatchEvent(new Event('input'))";
-        self.run(script, &[json!(seconds)]);
+        self.run(&format!("{SLIDE_TO} slideTo(arguments[0] * 1e6)"), &[json!(seconds)]);
         let shown = format!("{seconds:.3} s");
         self.wait_for(
             &format!("the moment {shown}"),

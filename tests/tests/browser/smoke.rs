@@ -37,7 +37,7 @@ fn picture_at(reader: &Reader, end: &str) -> Value {
 
 /// Plays the open page's run from its start, and then moves a slider.
 fn play_and_move_a_slider(reader: &Reader, id: &str) {
-    let position = "Number(document.querySelector('.track input').value)";
+    let position = "(range => range.value - range.min)(document.querySelector('.track input'))";
     let picture = picture_at(reader, "min");
     reader.run("document.querySelector('.play').click()", &[]);
     reader.wait_for(&format!("{id} to play"), &format!("return {position} > 0"));

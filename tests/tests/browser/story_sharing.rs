@@ -171,7 +171,10 @@ fn every_kind_of_link_survives_a_chat_program() {
             // A change of the fragment alone would not load the page again.
             reader.open("about:blank");
             reader.open_page(&format!("{link}{tail}"));
-            reader.wait_for_text(css, text);
+            match css {
+                ".time" => reader.wait_for_time(text),
+                _ => reader.wait_for_text(css, text),
+            }
             assert!(!reader.is_shown(".notice"), "{link}{tail}");
         }
     }

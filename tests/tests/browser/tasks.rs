@@ -1,7 +1,7 @@
 //! The tasks of the diagrams' pages: starting, solving and replaying them, and their stored
 //! progress.
 
-use crate::reader::Reader;
+use crate::reader::{Reader, SLIDE_TO};
 use content::lessons::{self, Move, Task};
 use figure::{Clock, Entry};
 use params::Link;
@@ -53,12 +53,10 @@ impl Reader {
     /// Moves the playhead once the run is computed.
     fn seek_when_computed(&self, microseconds: u64) {
         let script = format!(
-            "const range = document.querySelector('.track input'); \
-             const goal = Math.min({microseconds}, player.end()); \
-             if (player.computed() < player.end() || Number(range.max) < goal) return false; \
+            "{SLIDE_TO} const goal = Math.min({microseconds}, player.end()); \
+             if (player.computed() < player.end()) return false; \
              if (Math.abs(player.now() - goal) < 1000) return true; \
-             range.value = goal; \
-             range.dispatchEvent(new Event('input'))"
+             slideTo(goal)"
         );
         self.wait_for("the playhead", &script);
     }

@@ -113,6 +113,7 @@ mod pacelc_products;
 mod pacelc_results;
 mod pacelc_scenarios;
 mod paired_runs;
+mod page_tabs;
 mod panes;
 mod partitions;
 mod partitions_causes;
