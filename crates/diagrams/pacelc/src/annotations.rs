@@ -74,7 +74,7 @@ impl LeafNetwork<'_> {
         let has_changed =
             self.tree.outages.iter().any(|it| is_outdated(&it.from) || is_outdated(&it.to))
                 || self.index / 2 == PARTITIONED && !self.is_current();
-        if has_changed && time > Time::ZERO {
+        if has_changed && time > Time::ZERO && self.layout.gap.h >= 44.0 {
             let (gap, at) = (self.layout.gap, number::seconds(time.as_us(), 1));
             let end = Point::new(gap.right() - 2.0, gap.bottom() - 0.6 * note.font.size);
             try_fit(scene, gap, end, &[&tr!("at {at} s")], note.end());

@@ -58,7 +58,7 @@ impl Layout {
             let radius = (area.w * 0.08).min(row / 3.6 - 0.5).min(pitch * 0.68).max(9.0);
             (0.39, pitch, radius, 0.8 * radius)
         } else {
-            (0.48, area.w * 0.32, (area.w * 0.09).min(row / 2.0 - 5.0).min(RADIUS_MAX), 0.0)
+            (0.48, area.w * 0.32, (area.w * 0.09).min(row * 0.42).min(RADIUS_MAX), 0.0)
         };
         let x = area.x + area.w * start;
         let lines = [near.split_top(line_height + 2.0).0, far.split_top(row - 2.0).1];

@@ -142,7 +142,7 @@ pub struct Card {
     pub source: Source,
     /// The requests of that run that took the leaf's branch.
     pub tally: Tally,
-    /// True while the branch awaits its first followed read, which an outcome must not anticipate.
+    /// True while the branch's stage awaits its first followed read, which an outcome must not anticipate.
     pub awaits_read: bool,
 }
 
@@ -191,7 +191,11 @@ impl Card {
         };
         if is_in_tree {
             let (size, renamed) = (style.font.size + 5.0, self.leaf.title.renamed(scene));
-            let width = text_width(renamed.unwrap_or(&long), style.font);
+            let mut width = text_width(renamed.unwrap_or(&long), style.font);
+            // A title that wraps stays in the middle, together with its letter.
+            if width + size + 7.0 > room.w && room.h >= 2.0 * style.font.line_height() {
+                width = room.w * 0.62;
+            }
             let whole = room.centered(room.w.min(width + size + 7.0), room.h);
             let letter = self.leaf.id[1..].to_ascii_uppercase();
             draw_letter(whole.split_left(size).0.center(), size, &letter, self.is_chosen(), scene);

@@ -67,7 +67,8 @@ impl<'a> Moment<'a> {
     pub fn missed_copy(&self) -> Option<(Value, &'a LoggedMessage)> {
         let (write, read) = (self.write()?, self.read()?);
         let Op::Write(SHOWN_KEY, value) = write.request.op else { return None };
-        let answered = read.request.ended.filter(|_| read.request.stale.is_some())?;
+        let answered =
+            read.request.ended.filter(|at| *at <= self.time && read.request.stale.is_some())?;
         let is_sent = |it: &&LoggedMessage| {
             (it.to, it.purpose) == (read.home, Purpose::Copy(value)) && it.sent <= answered
         };

@@ -31,15 +31,16 @@ impl Tree<'_> {
         scene: &mut Scene,
     ) {
         let (card, settings, text) = (&cards[index], &self.at.params.values, typography(area));
+        let lost = self.lost_writes.filter(|_| card.is_chosen() && index / 2 == PARTITIONED);
+        // A low stage needs its room for the replicas, so it has only one line below them.
+        let is_low = area.h < 250.0 && !settings.is_short();
         let meters = match area.h {
             _ if settings.is_short() => BAR_HEIGHT,
             345.0.. => 66.0,
             290.0.. => 46.0,
+            _ if is_low && lost.is_some() => 0.0,
             _ => 20.0,
         };
-        let lost = self.lost_writes.filter(|_| card.is_chosen() && index / 2 == PARTITIONED);
-        // A low stage needs the room of the example products for its replicas.
-        let has_footer = settings.is_short() || !settings.is_generic() || area.h >= 250.0;
         let margin = (area.w * 0.035).clamp(4.0, 10.0);
         let [title, network, _, meters, loss, footer] = area.inset(margin, 3.0).rows(
             [
@@ -48,7 +49,7 @@ impl Tree<'_> {
                 Fixed(4.0),
                 Fixed(meters),
                 Fixed(if lost.is_some() { 16.0 + TICK_HEIGHT } else { 0.0 }),
-                Fixed(if has_footer { products::HEIGHT + margin / 2.0 } else { 2.0 }),
+                Fixed(if is_low { 2.0 } else { products::HEIGHT + margin / 2.0 }),
             ],
             0.0,
         );
@@ -68,13 +69,13 @@ impl Tree<'_> {
         drawing.draw_date(scene);
         let full = self.bar_scale(index / 2, cards);
         let has_note = settings.is_short() && drawing.draw_reads([meters, footer], full, scene);
-        if !settings.is_short() {
+        if !settings.is_short() && meters.h > 0.0 {
             card.draw_meters(meters, full, self.play, scene);
         }
         if let Some(count) = lost {
             draw_lost_writes(count, loss, scene);
         }
-        if has_footer && !has_note && (is_in_tree || !settings.is_short()) {
+        if !is_low && !has_note && (is_in_tree || !settings.is_short()) {
             products::draw(card, footer, !is_in_tree, settings, scene);
         }
     }

@@ -153,11 +153,9 @@ impl Tree<'_> {
             (requests, true) => (requests, Source::Repetition),
             (requests, false) => (requests, Source::Outdated),
         };
-        let awaits_read = [index, index ^ 1].iter().any(|it| {
-            let mut reads = runs.of_leaf(*it).exchanges.iter().filter(|it| is_read(&it.request));
-            let first = reads.find(|it| runs.takes(index / 2, it.due));
-            first.is_some_and(|it| it.request.ended > Some(now))
-        });
+        let mut reads = runs.of_leaf(runs.choice(index / 2)).exchanges.iter();
+        let first = reads.find(|it| is_read(&it.request) && runs.takes(index / 2, it.due));
+        let awaits_read = first.is_some_and(|it| it.request.ended > Some(now));
         let tally = Tally::of(requests, leaf.partitioned, now, &settings.clients);
         Card { leaf, class, source, tally, awaits_read }
     }
