@@ -43,7 +43,6 @@ pub static ENTRY: Entry = Entry {
                patterns, which real protocols implement."
     ),
     hint: tr!(const "Change an assumption, or select a box, a process or a message."),
-    pictured: &["async", "loss", "crash", "lie", "det"],
     examples: include!("examples.in"),
     subjects: &["show"],
     controls: &[
@@ -92,6 +91,7 @@ pub static ENTRY: Entry = Entry {
     models: &["pbft", "hotstuff", "bracha", "broadcast", "flood-min", "epaxos", "crdt"],
     views: VIEWS,
     panes: layers_map::PANES,
+    retired_panes: layers_map::RETIRED_PANES,
     labels: layers_map::LABELS,
     legend: &FULL_LEGEND,
     sketcher: Some(diagram_kit::sketch::SKETCHER),

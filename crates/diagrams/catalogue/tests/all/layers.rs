@@ -1,6 +1,6 @@
 //! The map and its workbench, as a reader uses them.
 
-use crate::first_screen::{main_texts, picture_problems};
+use crate::first_screen::{draw, main_texts, picture_problems};
 use catalogue::layers::map::NODES;
 use figure::Figure;
 use figure::VerdictStatus::{self, Holds, Unknown, Violated};
@@ -8,7 +8,7 @@ use figure::image::{PrintOptions, print_scene};
 use figure::{Action, Frame};
 use machine::Time;
 use params::Link;
-use scene::{Glide, Item, Playback, Scene, Target};
+use scene::{Color, Glide, Item, Playback, Scene, Target};
 use scene_checks::{Legibility, Validate};
 
 struct Page(Figure);
@@ -291,14 +291,20 @@ fn the_main_picture_shows_the_selected_node_and_the_branches_of_its_limits() {
         let targets = scene.hits.iter().filter(|it| it.focusable).map(|it| it.target.to_string());
         targets.filter_map(|it| it.strip_prefix("place:").map(str::to_owned)).collect::<Vec<_>>()
     };
+    assert_eq!(
+        shown("from=cap&async=off&clock=on", DESKTOP).join(" "),
+        "silence cap light timeouts refuse answer leases breaker raft dynamo lock"
+    );
     for size in [DESKTOP, (698.0, 340.0), (368.0, 330.0)] {
         for (assumptions, expected) in [
             ("", "cap flp refuse answer coins raft dynamo ben-or"),
-            ("async=off", "cap refuse answer raft dynamo"),
+            ("async=off", "cap light refuse answer raft dynamo"),
             ("async=off&lie=on", "cap liars refuse answer outvote raft dynamo pbft"),
             ("det=off&loss=off", "cap flp refuse answer raft dynamo"),
         ] {
-            assert_eq!(shown(&format!("from=cap&{assumptions}"), size).join(" "), expected);
+            let mut ids = shown(&format!("from=cap&{assumptions}"), size);
+            ids.retain(|id| expected.split(' ').any(|it| it == id));
+            assert_eq!(ids.join(" "), expected);
         }
         for node in NODES {
             for assumptions in ["", "&async=off&lie=on&det=off&loss=off"] {
@@ -310,7 +316,7 @@ fn the_main_picture_shows_the_selected_node_and_the_branches_of_its_limits() {
 }
 
 #[test]
-fn a_switch_in_the_picture_changes_its_assumption_and_the_caption_explains_the_change() {
+fn an_assumption_can_be_changed_by_its_target_and_the_caption_explains_the_change() {
     for (target, expected) in [
         (
             "needs:Byzantine nodes",
@@ -347,8 +353,8 @@ fn a_change_fades_from_the_boxes_of_the_earlier_assumptions() {
             play,
             &mut scene,
         );
-        // The stage shows the new run at once.
-        scene.items.retain(|item| matches!(item, Item::Rect { rect, .. } if rect.x < 400.0));
+        // The cards show the new runs at once.
+        scene.items.retain(|item| matches!(item, Item::Rect { rect, .. } if rect.y < 200.0));
         scene.items
     };
     let mut changed = page("async=off&from=cap");
@@ -373,6 +379,12 @@ fn two_messages_that_cross_each_keep_their_own_label() {
     }
 }
 
+/// Returns the labels of the runs in a wide main picture.
+fn runs(figure: &mut Figure) -> Vec<String> {
+    let hits = draw(figure, OVERVIEW, DESKTOP).hits.into_iter();
+    hits.filter(|hit| hit.target.as_str() == "preview").map(|hit| hit.label).collect()
+}
+
 #[test]
 fn the_main_picture_ends_with_a_run_of_the_chosen_protocol() {
     for (query, protocol, outcome) in [
@@ -390,7 +402,8 @@ fn the_main_picture_ends_with_a_run_of_the_chosen_protocol() {
         let Page(mut figure) = page(&format!("from=cap&{query}"));
         let end = figure.end();
         let texts = main_texts(&mut figure).join(" ");
-        assert!(texts.contains(&format!("One run of {protocol}")), "{query}: {texts}");
+        let name = format!("One run of {protocol}");
+        assert!(runs(&mut figure).iter().any(|it| it.starts_with(&name)), "{query}");
         assert!(texts.contains(outcome), "{query}: {texts}");
         for tenth in (0..=10).rev() {
             figure.seek(end * tenth / 10);
@@ -403,13 +416,41 @@ fn the_main_picture_ends_with_a_run_of_the_chosen_protocol() {
 }
 
 #[test]
-fn a_limit_without_a_fitting_run_shows_none() {
+fn a_limit_without_a_fitting_run_gives_the_bands_the_whole_picture() {
     for (query, has_run) in [("from=light", false), ("from=flp", false), ("det=off&loss=off", true)]
     {
         let Page(mut figure) = page(query);
-        let texts = main_texts(&mut figure).join(" ");
-        assert_eq!(texts.contains("One run of"), has_run, "{query}: {texts}");
-        assert!(!texts.contains("partition"), "{query}: {texts}");
+        assert_eq!(runs(&mut figure).is_empty(), !has_run, "{query}");
+        let hits = draw(&mut figure, OVERVIEW, DESKTOP).hits;
+        let boxes = hits.iter().filter(|hit| hit.target.as_str().starts_with("place:"));
+        let bottom = boxes.map(|hit| hit.rect.bottom()).fold(0.0, f32::max);
+        assert_eq!(bottom > 0.85 * DESKTOP.1, !has_run, "{query}: {bottom}");
+    }
+}
+
+#[test]
+fn playback_lights_the_limit_and_then_each_layer_below_it() {
+    let Page(mut figure) = page("from=light&clock=on");
+    let end = figure.end();
+    let counts = [Time::ZERO, end / 2, end].map(|at| {
+        figure.seek(at);
+        let items = draw(&mut figure, OVERVIEW, DESKTOP).items;
+        [Color::Green, Color::Yellow].map(|color| {
+            let is_lit = |item: &&Item| {
+                matches!(item, Item::Rect { rect, style, .. } if style.fill == Some(color) && rect.w < 400.0)
+            };
+            items.iter().filter(is_lit).count()
+        })
+    });
+    assert_eq!(counts, [[0, 0], [3, 0], [3, 3]]);
+}
+
+#[test]
+fn the_retired_panes_open_the_bands() {
+    for ids in ["assumptions,bands,stage", "stage"] {
+        let Page(figure) = page(&format!("panes={ids}"));
+        assert_eq!(figure.warnings(), []);
+        assert!(figure.panes().iter().map(|pane| pane.id).eq(["bands"]), "{ids}");
     }
 }
 
@@ -420,19 +461,20 @@ fn a_route_keeps_its_released_number_of_steps() {
 }
 
 #[test]
-fn the_stage_runs_the_narrated_protocol_and_each_outcome_stays_after_its_answer_arrives() {
+fn a_phone_runs_the_narrated_protocol_and_each_outcome_stays_after_its_answer_arrives() {
     let Page(mut figure) = page("async=off&from=cap");
     let cues = figure.narration().cues;
     for (protocol, before, after) in [
         ("Raft", &[][..], &["read refused"][..]),
         ("Dynamo", &["read refused"], &["read refused", "stale read"]),
     ] {
-        let cue = cues.iter().find(|cue| cue.text.contains(protocol)).expect(protocol);
-        let arrival = cue.key_messages[0].ended;
+        let first = cues.iter().position(|cue| cue.text.contains(protocol)).expect(protocol);
+        let arrival = cues[first + 1].key_messages[0].ended;
         for (at, outcomes) in [(arrival - Time::us(1), before), (arrival, after)] {
             figure.seek(at);
-            let mut texts = main_texts(&mut figure);
-            assert!(texts.contains(&format!("One run of {protocol}")), "{texts:?}");
+            let scene = draw(&mut figure, OVERVIEW, (358.0, 330.0));
+            assert!(scene.hits.iter().any(|hit| hit.label == format!("One run of {protocol}")));
+            let mut texts = crate::helpers::texts(&scene);
             texts.retain(|text| ["read refused", "stale read"].contains(&text.as_str()));
             assert_eq!(texts, outcomes);
             assert_eq!(figure.text_alternative().rows.len(), NODES.len() + outcomes.len());

@@ -159,10 +159,8 @@ fn every_visible_assumption_changes_the_main_picture() {
 }
 
 #[test]
-fn a_route_without_a_run_is_played_at_an_even_speed() {
-    let figure = open("layers");
-    let narration = figure.narration();
-    assert_eq!(narration.cues.len(), 1);
-    let times: Vec<u64> = narration.pace.iter().map(|(at, _)| at.as_us()).collect();
-    assert_eq!(times, [0, figure.end().as_us()]);
+fn a_route_without_a_run_is_narrated_one_layer_after_another() {
+    let cues = open("layers?from=light").narration().cues;
+    let names: Vec<&str> = cues.iter().map(|cue| &*cue.name).collect();
+    assert_eq!(names, ["limit", "patterns", "protocols"]);
 }

@@ -1,7 +1,7 @@
 //! Selects the part of the map that the main picture shows.
 //!
 //! A *branch* leads from a limit through a design pattern to one protocol. The main picture has a
-//! column for each branch.
+//! column for each branch. A *neighbour* is one branch of another limit.
 
 use crate::focus::Settings;
 use crate::map::{Edge, Layer, MapNode, map_node};
@@ -13,13 +13,27 @@ use crate::route::applies;
 pub type Branch = [&'static MapNode; 3];
 
 /// The usual successor of a node, where that is not its first.
-const USUAL: [(&str, &str); 5] = [
+const USUAL: [(&str, &str); 6] = [
     ("flp", "coins"),
+    ("light", "leases"),
     ("weaker", "register"),
     ("outvote", "pbft"),
     ("majorities", "paxos"),
     ("merge", "data"),
 ];
+
+/// The limits that are the usual neighbours, starting with the most important.
+const NEIGHBOURS: [&str; 3] = ["cap", "light", "silence"];
+
+/// Returns the position of a limit's columns from left to right.
+pub fn rank(limit: &MapNode) -> usize {
+    match limit.id {
+        "silence" => 0,
+        "cap" => 1,
+        "light" => 3,
+        _ => 2,
+    }
+}
 
 /// Returns the successors of a node, starting with the usual one.
 fn successors(node: &'static MapNode) -> Vec<&'static MapNode> {
@@ -67,4 +81,22 @@ pub fn branches(params: &Settings) -> Vec<Branch> {
         branch[2] = selected;
     }
     branches
+}
+
+/// Returns the neighbours of the chosen limit's `branches`, starting with a limit that an unusual
+/// assumption affects. No node appears twice.
+pub fn neighbours(params: &Settings, branches: &[Branch]) -> Vec<Branch> {
+    let switched = switched_limit(params, branches[0][0]).map(|(limit, _)| limit);
+    let mut shown = branches.concat();
+    shown.extend(branches.iter().filter_map(companion));
+    let mut neighbours = Vec::new();
+    for limit in switched.into_iter().chain(NEIGHBOURS.into_iter().filter_map(map_node)) {
+        let below = |pattern| successors(pattern).into_iter().map(move |it| [limit, pattern, it]);
+        let is_new = |it: &Branch| !shown.iter().any(|node| contains(it, node));
+        let offered = successors(limit).into_iter().flat_map(below).filter(is_new);
+        let best = offered.min_by_key(|it| [it[1], it[2]].map(|node| !applies(params, node)));
+        shown.extend(best.into_iter().flatten());
+        neighbours.extend(best);
+    }
+    neighbours
 }

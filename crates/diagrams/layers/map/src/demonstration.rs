@@ -2,10 +2,10 @@
 //! protocols.
 //!
 //! An *act* is one such run. The demonstration divides the route's time into equal *periods*: one
-//! for the limit, and one each for the pattern and the protocol of every act. A route without steps
-//! shows only the end of its demonstration.
+//! for the limit, and for every act one for its pattern and two for its run. Without an act, each
+//! layer has one period. A route without steps shows only the end of its demonstration.
 
-use crate::branch::{Branch, branches, contains};
+use crate::branch::{Branch, branches, contains, neighbours};
 use crate::focus::Settings;
 use crate::map::{Layer, MapNode};
 use crate::path::is_unneeded;
@@ -15,6 +15,8 @@ use machine::Time;
 
 /// The largest number of runs that fit into a short playback.
 const ACTS_MAX: usize = 2;
+/// The number of periods of an act.
+const ACT_PERIODS: u64 = 3;
 
 /// The run of one branch's protocol.
 pub struct Act {
@@ -26,8 +28,12 @@ pub struct Act {
 
 /// The branches of the main picture, and the runs that it plays.
 pub struct Demonstration {
-    /// The branches from left to right.
+    /// The branches of the chosen limit from left to right.
     pub branches: Vec<Branch>,
+    /// The branches of other limits, starting with the most important.
+    pub neighbours: Vec<Branch>,
+    /// The branches that playback follows: those of the acts, or else the usable ones.
+    pub followed: Vec<Branch>,
     /// The runs in order. There is none if no small run fits the limit.
     pub acts: Vec<Act>,
     /// The length of a period.
@@ -54,15 +60,20 @@ impl Demonstration {
         {
             acts.truncate(1);
         }
-        if working.count() == 0 {
+        if working.clone().count() == 0 {
             acts.extend(offered.clone().find_map(run));
         }
+        let followed = match acts.is_empty() {
+            true => working.filter(|it| applies(params, it[1])).copied().collect(),
+            false => acts.iter().map(|act| act.branch).collect(),
+        };
         let skipped = Time::s(1).saturating_sub(end);
-        let period = (skipped + end) / (1 + 2 * acts.len() as u64);
-        for (act, (first, count)) in acts.iter_mut().zip([(0, 3), (3, 2)]) {
-            act.preview.reschedule(period * first, period, count);
+        let period = (skipped + end) / (1 + ACT_PERIODS * acts.len() as u64).max(3);
+        for (index, act) in (0..).zip(&mut acts) {
+            act.preview.reschedule(period * (2 + ACT_PERIODS * index), period);
         }
-        Self { branches, acts, period, skipped }
+        let neighbours = neighbours(params, &branches);
+        Self { branches, neighbours, followed, acts, period, skipped }
     }
 
     /// Returns the demonstration's time at the route's time `now`.
@@ -75,15 +86,26 @@ impl Demonstration {
         self.acts.iter().filter(move |act| act.preview.sketch.end <= self.time(now))
     }
 
-    /// Returns the act that plays at `now`.
+    /// Returns the act that plays at `now`, or whose pattern is being introduced.
     pub fn act_at(&self, now: Time) -> Option<&Act> {
-        self.acts.iter().rfind(|act| act.preview.sketch.start <= self.time(now))
+        let has_begun = |act: &&Act| act.preview.sketch.start <= self.time(now) + self.period;
+        self.acts.iter().rfind(has_begun).or(self.acts.first())
     }
 
-    /// Returns the node that the caption is about at `now`. The end of the demonstration has none.
+    /// Returns the shares of the wires to a followed branch's pattern and protocol that playback has
+    /// passed. Each wire takes the period of the node above it.
+    pub fn progress(&self, branch: &Branch, now: Time) -> [f32; 2] {
+        let periods = self.time(now).as_us() as f32 / self.period.as_us() as f32;
+        let act = self.acts.iter().position(|act| contains(&act.branch, branch[2])).unwrap_or(0);
+        [0, 1 + ACT_PERIODS * act as u64].map(|start| (periods - start as f32).clamp(0.0, 1.0))
+    }
+
+    /// Returns the node of an act that the caption is about at `now`. The end has none.
     pub fn node_at(&self, now: Time) -> Option<&'static MapNode> {
-        let index = (self.time(now).as_us() / self.period.as_us()) as usize;
-        let (act, layer) = index.checked_sub(1).map_or((0, 0), |it| (it / 2, 1 + it % 2));
-        Some(self.acts.get(act)?.branch[layer])
+        let (act, layer) = match (self.time(now).as_us() / self.period.as_us()).checked_sub(1) {
+            None => (0, 0),
+            Some(it) => (it / ACT_PERIODS, (1 + it % ACT_PERIODS).min(2)),
+        };
+        Some(self.acts.get(act as usize)?.branch[layer as usize])
     }
 }

@@ -4,14 +4,15 @@
 //! that order. A node that applies is solid, and one that does not is dashed. The *route* is the
 //! sequence of nodes that the event log lists, and a *card* describes its first node.
 
+mod bands;
 mod card;
 mod circuit;
 mod full_map;
-mod overview;
+mod grid;
 mod stage;
 mod three_layers;
 
-pub use overview::PANES;
+pub use bands::{PANES, RETIRED_PANES};
 pub use three_layers::LABELS;
 
 use super::focus::Settings;

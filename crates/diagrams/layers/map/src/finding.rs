@@ -189,7 +189,9 @@ impl Outcome for MapOutcome<'_> {
             sentence = sentences(&sentence, tr!("The overview omits some."));
         }
         let verdict = ["flp", "cap"].into_iter().find(|id| *id == self.path.limit.id);
-        Headline { verdict, ..Headline::new(Tone::Measured, heading, sentence) }
+        let plain =
+            if is_on { tr!("This limit forces a choice") } else { tr!("You avoid this limit") };
+        Headline { verdict, ..Headline::new(Tone::Measured, heading, sentence).plainly(plain) }
     }
 
     fn moment(&self) -> Option<Time> {
@@ -238,6 +240,11 @@ impl Outcome for MapOutcome<'_> {
                 };
                 vec![self.finding.premise(limit), remark, lost]
             }
+            _ if applies(self.params, limit) => vec![
+                self.finding.statement(limit),
+                tr!("Protocols implement its {count} design pattern."
+                    | "Protocols implement its {count} design patterns." % limit.edges().count()),
+            ],
             _ => vec![self.finding.statement(limit)],
         };
         let extend = |text: String, next: String| {

@@ -27,7 +27,7 @@ mod report;
 mod route;
 mod summary;
 
-pub use draw::{LABELS, MapView, PANES, SYMBOLS};
+pub use draw::{LABELS, MapView, PANES, RETIRED_PANES, SYMBOLS};
 pub use finding::MapOutcome;
 pub use focus::Settings;
 pub use narration::route_cues;

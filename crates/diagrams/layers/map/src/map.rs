@@ -73,6 +73,11 @@ impl MapNode {
         EDGES.iter().filter(|edge| edge.from().id == self.id)
     }
 
+    /// Returns true if the node forces one of exactly two patterns.
+    pub(super) fn forces_either_or(&self) -> bool {
+        self.edges().map(|edge| edge.relation).eq([Relation::Forces; 2])
+    }
+
     /// Iterates over the rows of the reference tables that mention this node.
     pub fn mentions(&self) -> impl Iterator<Item = &'static Mention> {
         MENTIONS.iter().filter(|row| row.nodes.contains(&self.id))

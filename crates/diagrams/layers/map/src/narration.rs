@@ -3,7 +3,7 @@
 //! Each period of the demonstration has one *cue*, which names a box of the map and the event in
 //! its protocol's run. A *wave* is a group of messages that are sent at the same time.
 
-use super::demonstration::Act;
+use super::demonstration::{Act, Demonstration};
 use super::finding::Finding;
 use super::focus::Settings;
 use super::map::{Layer, MapNode};
@@ -11,7 +11,8 @@ use super::path::is_unneeded;
 use super::preview::{ISOLATED, Preview};
 use super::route::Route;
 use super::summary::{summary, title};
-use figure::sketch::{Ending, Message, Status};
+use diagram_kit::parts::text::series;
+use figure::sketch::{Message, Status};
 use figure::{Cue, CueKind, KeyMessage, sentences};
 use i18n::tr;
 use layers_shared::target::LayersTarget;
@@ -27,20 +28,18 @@ pub fn route_cues(params: &Settings, route: &Route) -> Vec<Cue> {
     while let Some((act, node)) = demonstration.act_at(at).zip(demonstration.node_at(at)) {
         let (sketch, until) = (&act.preview.sketch, at + demonstration.period);
         let [first, next] = [at, until].map(|t| sketch.messages.partition_point(|it| it.sent < t));
-        let messages = key_messages(&sketch.messages[first..next]);
-        let event = store_event(&act.preview, &messages);
+        let messages = key_messages(&act.preview, &sketch.messages[first..next]);
         let cue = match node.layer {
-            Layer::Limit => {
-                // Of the limits, only CAP is about the write's way to the reader.
-                let event = event.filter(|_| node.id == "cap");
-                limit_cue(params, node, event.or_else(|| equivocation(&act.preview, &messages)))
+            Layer::Limit => limit_cue(params, node),
+            Layer::Pattern => pattern_cue(params, act, at, cues.len() == 1),
+            Layer::Implementation if at == sketch.start => {
+                let (name, run) = (node.label(), &act.preview);
+                let event = store_event(run, &messages).or_else(|| equivocation(run, &messages));
+                let role = tr!("“{name}” implements it.");
+                Cue::new(CueKind::Protocol, at, sentences(&role, &event.unwrap_or_default()))
+                    .named(name)
             }
-            Layer::Pattern => pattern_cue(params, act, at, event),
-            Layer::Implementation => {
-                let name = node.label();
-                let text = sentences(&tr!("One example is “{name}”."), &act.preview.ending);
-                Cue::new(CueKind::Protocol, at, text).named(name)
-            }
+            Layer::Implementation => Cue::new(CueKind::Protocol, at, &act.preview.ending),
         };
         let key = |it: &&Message| KeyMessage {
             target: it.target.clone(),
@@ -52,10 +51,12 @@ pub fn route_cues(params: &Settings, route: &Route) -> Vec<Cue> {
         cues.push(cue.showing(messages.iter().map(key)).until(until));
         at = until;
     }
-    if cues.is_empty() {
+    if cues.is_empty() && route.end() > Time::ZERO && !demonstration.followed.is_empty() {
+        cues.extend(layer_cues(params, demonstration));
+    } else if cues.is_empty() {
         let node = route.nodes[0];
         let cue = match node.layer {
-            Layer::Limit => limit_cue(params, node, None),
+            Layer::Limit => limit_cue(params, node),
             Layer::Pattern => Cue::new(CueKind::Pattern, at, introduction(node)),
             Layer::Implementation => Cue::new(CueKind::Protocol, at, introduction(node)),
         };
@@ -64,12 +65,43 @@ pub fn route_cues(params: &Settings, route: &Route) -> Vec<Cue> {
     cues
 }
 
+/// Returns a cue for each layer of a demonstration that has no run.
+fn layer_cues(params: &Settings, demonstration: &Demonstration) -> [Cue; 3] {
+    [0, 1, 2].map(|layer| {
+        let mut nodes: Vec<_> = demonstration.followed.iter().map(|it| it[layer]).collect();
+        nodes.dedup_by_key(|node| node.id);
+        let names = series(nodes.iter().map(|it| tr!("“{name}”", name = it.label())).collect());
+        let at = demonstration.period * layer as u64;
+        let cue = match nodes[0].layer {
+            Layer::Limit => limit_cue(params, demonstration.branches[0][0]),
+            Layer::Pattern => {
+                let text = tr!("You can respond with the design pattern {names}."
+                    | "You can respond with the design patterns {names}." % nodes.len());
+                Cue::new(CueKind::Pattern, at, text).named(tr!("patterns"))
+            }
+            Layer::Implementation => {
+                let text = tr!("Each pattern has protocols that implement it, such as {names}.");
+                Cue::new(CueKind::Protocol, at, text).named(tr!("protocols"))
+            }
+        };
+        let actors = nodes.iter().map(|node| LayersTarget::Node(node.id));
+        cue.about(actors).until(at + demonstration.period)
+    })
+}
+
 fn introduction(node: &MapNode) -> String {
     tr!("{title}. {summary}.", title = title(node), summary = summary(node))
 }
 
-/// Returns an even selection of the waves. A large wave keeps the messages to one receiver.
-fn key_messages(messages: &[Message]) -> Vec<&Message> {
+/// Returns an even selection of the waves. A large wave keeps the messages to one receiver. Of a
+/// store's messages, only the requests and those that concern the reader's replica matter.
+fn key_messages<'a>(preview: &Preview, messages: &'a [Message]) -> Vec<&'a Message> {
+    if preview.is_store {
+        let is_client = |actor: usize| preview.sketch.actors[actor].home.is_some();
+        let is_answer = |it: &Message| it.from == ISOLATED && is_client(it.to);
+        let matters = |it: &&Message| is_client(it.from) || it.to == ISOLATED || is_answer(it);
+        return messages.iter().filter(matters).take(WAVES_MAX).collect();
+    }
     let (waves, mut chosen) = (|| messages.chunk_by(|a, b| a.sent == b.sent), Vec::new());
     for wave in waves().step_by(waves().count().div_ceil(WAVES_MAX).max(1)) {
         let receiver = wave.iter().map(|it| it.to).max();
@@ -79,19 +111,13 @@ fn key_messages(messages: &[Message]) -> Vec<&Message> {
     chosen
 }
 
-/// Describes the first of a store's messages that concerns the reader's replica.
+/// Says whether a store's write reaches the reader's replica.
 fn store_event(preview: &Preview, messages: &[&Message]) -> Option<String> {
-    preview.written?;
-    let actors = &preview.sketch.actors;
-    let message = messages.iter().find(|it| [it.from, it.to].contains(&ISOLATED))?;
-    let node = &actors[ISOLATED].name;
-    Some(match (message.ending, message.from) {
-        (Ending::Lost(_), ISOLATED) => {
-            tr!("{node} tries to become leader, but cannot reach a majority.")
-        }
-        (Ending::Lost(_), _) => tr!("The write cannot reach {node}."),
-        (_, from) if actors[from].home.is_some() => tr!("A client reads from {node}."),
-        _ => tr!("The write reaches {node}."),
+    let message = messages.iter().find(|it| preview.is_store && it.to == ISOLATED)?;
+    let node = &preview.sketch.actors[ISOLATED].name;
+    Some(match message.ending.is_lost() {
+        true => tr!("The write cannot reach {node}."),
+        false => tr!("The write reaches {node}."),
     })
 }
 
@@ -105,27 +131,26 @@ fn equivocation(preview: &Preview, messages: &[&Message]) -> Option<String> {
         .then(|| tr!("{node} sends conflicting values.", node = sender.name))
 }
 
-fn limit_cue(params: &Settings, limit: &MapNode, event: Option<String>) -> Cue {
+fn limit_cue(params: &Settings, limit: &MapNode) -> Cue {
     let finding = Finding::of(params, limit);
     let kind = match finding {
         Finding::Applies(_) => CueKind::LimitApplies,
         Finding::Lifted(_) => CueKind::LimitLifted,
     };
-    let text = event
-        .map_or_else(|| finding.statement(limit), |it| sentences(&finding.premise(limit), &it));
+    let text = finding.statement(limit);
     Cue::new(kind, Time::ZERO, text).stating(finding.fact(limit)).named(tr!("limit"))
 }
 
-fn pattern_cue(params: &Settings, act: &Act, at: Time, event: Option<String>) -> Cue {
+fn pattern_cue(params: &Settings, act: &Act, at: Time, is_first: bool) -> Cue {
     let [limit, pattern, _] = act.branch;
     let name = pattern.label();
     let choice = if is_unneeded(params, limit, pattern) {
         tr!("Nothing forces the pattern “{name}”.")
-    } else if act.preview.sketch.start == Time::ZERO {
+    } else if is_first {
         tr!("One pattern is “{name}”.")
     } else {
-        tr!("Another pattern is “{name}”. A new run begins.")
+        tr!("Another pattern is “{name}”.")
     };
-    let detail = event.unwrap_or_else(|| tr!("{summary}.", summary = summary(pattern)));
+    let detail = tr!("{summary}.", summary = summary(pattern));
     Cue::new(CueKind::Pattern, at, sentences(&choice, &detail))
 }

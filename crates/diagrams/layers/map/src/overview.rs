@@ -1,45 +1,26 @@
-//! The assumptions that the pictures show as switches, and the nodes into which the full map
+//! The assumptions that the full map lists, and the nodes into which the full map
 //! unfolds the chosen limit.
 
 use super::focus::Settings;
 use super::map::{Assumption, EDGES, Edge, MapNode, map_node};
 use super::path::Path;
-use i18n::tr;
 use layers_shared::params::assumption_key;
 
-/// An assumption that the main picture shows as a switch. Its texts are message keys.
+/// An assumption that has a visible switch.
 pub struct Switch {
     /// The assumption.
     pub assumption: Assumption,
     /// The id of its parameter.
     pub key: &'static str,
-    /// Its name, and a wording for a narrow picture.
-    pub names: [&'static str; 2],
 }
 
 /// The switches from left to right.
 pub const SWITCHES: [Switch; 5] = [
-    Switch {
-        assumption: Assumption::Determinism,
-        key: "det",
-        names: [tr!(const "Determinism"); 2],
-    },
-    Switch {
-        assumption: Assumption::Asynchrony,
-        key: "async",
-        names: [tr!(const "Unbounded delays"), tr!(const "Asynchrony")],
-    },
-    Switch {
-        assumption: Assumption::Crashes,
-        key: "crash",
-        names: [tr!(const "Node crashes"), tr!(const "Crashes")],
-    },
-    Switch { assumption: Assumption::Losses, key: "loss", names: [tr!(const "Message loss"); 2] },
-    Switch {
-        assumption: Assumption::Byzantine,
-        key: "lie",
-        names: [tr!(const "Byzantine nodes"), tr!(const "Byzantine")],
-    },
+    Switch { assumption: Assumption::Determinism, key: "det" },
+    Switch { assumption: Assumption::Asynchrony, key: "async" },
+    Switch { assumption: Assumption::Crashes, key: "crash" },
+    Switch { assumption: Assumption::Losses, key: "loss" },
+    Switch { assumption: Assumption::Byzantine, key: "lie" },
 ];
 
 /// The usual limits. Any other chosen limit replaces the second.

@@ -1,4 +1,4 @@
-//! A *preview*: a short run of one protocol, which the main picture plays beside the map.
+//! A *preview*: a short run of one protocol, which the main picture plays below its box.
 //!
 //! A protocol of the workbench runs its own example, and `cluster` runs the others. A preview is no
 //! part of the link's run, so its events are moved to the steps of the route.
@@ -22,7 +22,7 @@ use layers_workbench::{Workbench, WorkbenchOutcome, build_run, node_count};
 use machine::Time;
 use scene::Color;
 
-/// The largest number of nodes that are legible beside the map.
+/// The largest number of nodes that are legible on a card.
 const NODES_MAX: u64 = 4;
 
 /// The limits that are about distance or about an endless wait, which no preview shows.
@@ -36,8 +36,8 @@ pub struct Preview {
     pub outcome: (String, Color),
     /// A sentence about the last events.
     pub ending: String,
-    /// The time in the recorded run by which a store's write is over. Other protocols have none.
-    pub written: Option<Time>,
+    /// True if the run is a store's write and read.
+    pub is_store: bool,
 }
 
 impl Preview {
@@ -49,7 +49,7 @@ impl Preview {
         let preview = cluster::record(protocol.id, params.values.losses && is_about_cap)
             .or_else(|| record_example(params, protocol))?;
         let needs_more = NEEDS_MORE_THAN_A_RUN.contains(&limit.id) && applies(params, limit);
-        let fits = is_about_cap || preview.written.is_none() && !needs_more;
+        let fits = is_about_cap || !preview.is_store && !needs_more;
         (fits || is_selected).then_some(preview)
     }
 
@@ -71,13 +71,13 @@ impl Preview {
         let text = tr!("{decided} of {total} decide", total = sketch.node_count());
         let ending = tr!("After the last messages, {count} honest node has decided."
             | "After the last messages, {count} honest nodes have decided." % decided);
-        Self { sketch, outcome: (text, Color::Ink), ending, written: None }
+        Self { sketch, outcome: (text, Color::Ink), ending, is_store: false }
     }
 
-    /// Moves the run to two or three periods of `length` each, from `start` on. The last period has
-    /// the last message, and then rests on the outcome. Events keep their order, and are spaced
-    /// evenly within a period.
-    pub fn reschedule(&mut self, start: Time, length: Time, periods: u64) {
+    /// Moves the run to two periods of `length` each, from `start` on. The second period has the
+    /// last message, and then rests on the outcome. Events keep their order, and are spaced evenly
+    /// within a period.
+    pub fn reschedule(&mut self, start: Time, length: Time) {
         let sketch = &mut self.sketch;
         let mut times = vec![sketch.start, sketch.end];
         times.extend(sketch.messages.iter().flat_map(|it| [it.sent, it.ended]));
@@ -85,13 +85,8 @@ impl Preview {
         times.dedup();
         let rank = |at: Time| times.partition_point(|it| *it < at) as u64;
         let last = rank(sketch.messages.last().map_or(sketch.start, |it| it.sent));
-        let middle = self.written.map_or(last.div_ceil(2), rank);
-        let last_start = start + length * (periods - 1);
-        let mut knots =
-            vec![(0, start), (last, last_start), (rank(sketch.end), last_start + length / 4)];
-        if periods > 2 {
-            knots.insert(1, (middle, start + length));
-        }
+        let last_start = start + length;
+        let knots = [(0, start), (last, last_start), (rank(sketch.end), last_start + length / 4)];
         let end = sketch.end;
         let moved = |at: Time| {
             let index = rank(at);

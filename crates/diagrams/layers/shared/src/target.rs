@@ -20,7 +20,7 @@ targets! {
         Choice(&'a str, usize) = "choice",
         /// An assumption that a node needs, by its untranslated name.
         Assumption(&'a str) = "needs",
-        /// The run of a protocol beside the map.
+        /// The run of a protocol in the main picture.
         Preview = "preview",
         /// An arrow in the lifecycle of a coin, by index.
         Transition(usize) = "transition",

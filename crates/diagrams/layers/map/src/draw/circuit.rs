@@ -5,7 +5,7 @@
 
 use super::{FOUND, MapView, OFF, TITLES, faded, node_box, status};
 use crate::focus::Settings;
-use crate::map::{EDGES, Edge, Layer, MapNode, NODES, Relation};
+use crate::map::{EDGES, Edge, Layer, MapNode, NODES};
 use crate::overview::Overview;
 use crate::path::{Path, is_unneeded, reaches};
 use crate::route::applies;
@@ -38,17 +38,14 @@ pub struct Circuit<'a> {
     pub is_down: bool,
     /// The nodes that stand out, if not all consequences of the chosen limit do.
     pub lit: Option<Vec<&'static MapNode>>,
+    /// The nodes whose boxes omit their meaning.
+    pub terse: Vec<&'static MapNode>,
     /// A protocol, and another that shares its box.
     pub companion: Option<(&'static MapNode, &'static MapNode)>,
 }
 
 /// Draws a wire that leads rightwards or downwards, from off at `level` 0 to `style` at 1.
-pub fn wire(
-    scene: &mut Scene,
-    [from, tip]: [Point; 2],
-    is_down: bool,
-    (style, level): (Style, f32),
-) {
+fn wire(scene: &mut Scene, [from, tip]: [Point; 2], is_down: bool, (style, level): (Style, f32)) {
     let along = |at: Point, by: f32| {
         if is_down { at.offset(0.0, by) } else { at.offset(by, 0.0) }
     };
@@ -73,7 +70,8 @@ impl<'a> Circuit<'a> {
         let size = if scene.width < 800.0 { 13.0 } else { 15.0 };
         let (limit, name) = (Path::new(map.params).limit, TextStyle::new(size).bold());
         let (change, is_down) = ((map.params, 0.0), scene.is_narrow());
-        Self { map, change, limit, boxes: Vec::new(), name, is_down, lit: None, companion: None }
+        let (boxes, terse) = (Vec::new(), Vec::new());
+        Self { map, change, limit, boxes, name, is_down, lit: None, terse, companion: None }
     }
 
     /// Places nodes below each other.
@@ -91,16 +89,11 @@ impl<'a> Circuit<'a> {
             let room = Rect::new(row.x, row.y - 18.0, TITLE_WIDTH, 16.0);
             scene.fit_text(room, &[translate(TITLES[layer])], PLAIN.muted());
             let nodes = &overview.columns[layer];
-            let gap = if layer == 1 && self.is_either_or() { 28.0 } else { 7.0 };
+            let gap = if layer == 1 && self.limit.forces_either_or() { 28.0 } else { 7.0 };
             for (column, node) in nodes.iter().enumerate() {
                 self.boxes.push((node, row.column(column, nodes.len(), gap)));
             }
         }
-    }
-
-    /// Returns true if the chosen limit forces one of exactly two patterns.
-    pub fn is_either_or(&self) -> bool {
-        self.limit.edges().map(|edge| edge.relation).eq([Relation::Forces; 2])
     }
 
     /// Returns true if a node stands out.
@@ -153,6 +146,22 @@ impl<'a> Circuit<'a> {
         }
     }
 
+    /// Returns the start and the tip of the wire between two boxes.
+    pub fn wire_ends(&self, from: Rect, to: Rect) -> [Point; 2] {
+        if self.lit.is_some() {
+            // The wire passes to the right of its band's title.
+            let tip = Point::new(to.center().x.max(TITLE_WIDTH), to.y);
+            [Point::new(tip.x, from.bottom()), tip]
+        } else if self.is_down {
+            let x = from.center().x.max(TITLE_WIDTH + 4.0);
+            let margin = (to.w - TITLE_WIDTH).clamp(8.0, 30.0);
+            let tip = Point::new(x.min(to.right() - margin).max(to.x + margin), to.y);
+            [Point::new(x, from.bottom()), tip]
+        } else {
+            [Point::new(from.right(), from.center().y), Point::new(to.x, to.center().y)]
+        }
+    }
+
     /// Draws `edges`, each in the style that `style_of` returns.
     pub fn draw_edges(
         &self,
@@ -166,18 +175,7 @@ impl<'a> Circuit<'a> {
             let (Some(from), Some(to)) = (self.box_of(edge.from()), self.box_of(edge.to())) else {
                 continue;
             };
-            let [start, tip] = if self.lit.is_some() {
-                // The wire passes to the right of its band's title.
-                let tip = Point::new(to.center().x.max(TITLE_WIDTH + 6.0), to.y);
-                [from.inset(12.0, 0.0).nearest(tip), tip]
-            } else if is_down {
-                let x = from.center().x.max(TITLE_WIDTH + 4.0);
-                let margin = (to.w - TITLE_WIDTH).clamp(8.0, 30.0);
-                let tip = Point::new(x.min(to.right() - margin).max(to.x + margin), to.y);
-                [Point::new(x, from.bottom()), tip]
-            } else {
-                [Point::new(from.right(), from.center().y), Point::new(to.x, to.center().y)]
-            };
+            let [start, tip] = self.wire_ends(from, to);
             let level = self.level(edge.to().layer as usize + 1, &|params| edge.is_live(params));
             wire(scene, [start, tip], is_down, (style_of(edge), level));
             let rect = Rect::around(tip, 4.0, 4.0);
@@ -186,9 +184,10 @@ impl<'a> Circuit<'a> {
             tips.extend((edge.from().id == self.limit.id).then_some(to));
         }
         if let ([first, second], true) =
-            (&tips[..], self.is_either_or() && applies(self.map.params, self.limit))
+            (&tips[..], self.limit.forces_either_or() && applies(self.map.params, self.limit))
         {
-            let middle = first.center().lerp(second.center(), 0.5);
+            let [near, far] = [first.nearest(second.center()), second.nearest(first.center())];
+            let middle = near.lerp(far, 0.5);
             let has_gap = is_down || second.y - first.bottom() > 20.0;
             let at = if has_gap { middle } else { Point::new(first.x - 10.0, middle.y) };
             scene.text_middle(at, tr!("or"), PLAIN.bold().middle());
@@ -222,9 +221,7 @@ impl<'a> Circuit<'a> {
                 tr!("Not forced here").to_owned()
             }
             (_, Some(name)) => tr!("also {name}"),
-            _ if node.id == "dynamo" && self.lit.is_some() => {
-                tr!("set to wait for 1 replica").to_owned()
-            }
+            _ if self.terse.iter().any(|it| it.id == node.id) => String::new(),
             _ => status(params, node),
         };
         self.draw_words(scene, room, (names, &detail), PLAIN.middle().color(ink));

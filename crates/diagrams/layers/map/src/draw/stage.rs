@@ -1,14 +1,14 @@
 //! The *stage*: the nodes, clients and messages of one protocol's run.
 //!
 //! B is alone on the right of three nodes, so that a partition can isolate it. Four nodes form a
-//! rectangle.
+//! rectangle. The clients are beside their replicas, or above them on an upright card.
 
 use super::circuit::PLAIN;
 use crate::demonstration::Act;
 use crate::focus::Settings;
 use crate::preview::ISOLATED;
 use crate::route::{listed, missing};
-use crate::summary::{short_title, title};
+use crate::summary::title;
 use diagram_kit::cast::{self, Side, Status};
 use diagram_kit::network::{Actor, Body, ClientBody, Network, NodeBody, Role, Transit};
 use figure::RunTarget;
@@ -31,31 +31,29 @@ struct Stage<'a> {
     places: Vec<Rect>,
 }
 
-/// Draws an act at `now`, under the name of its protocol.
+/// Draws an act at `now`. Only the act that the narration is about has a `play`, and hit regions
+/// for its nodes and messages.
 pub fn draw(
     params: &Settings,
     act: &Act,
     now: Time,
-    area: Rect,
-    play: Playback<'_>,
+    mut area: Rect,
+    play: Option<Playback<'_>>,
     scene: &mut Scene,
 ) {
     let (protocol, sketch) = (act.branch[2], &act.preview.sketch);
-    let (name, now) = (title(protocol), now.max(sketch.start));
-    let heading = tr!("One run of {name}");
-    scene.add_hit(Hit::pointer_only(LayersTarget::Preview, &heading, area));
-    let (header, mut body) = area.split_top(20.0);
-    scene.fit_text(header, &[&heading, name, short_title(protocol)], scene.typography().heading);
+    let label = tr!("One run of {name}", name = title(protocol));
+    scene.add_hit(Hit::pointer_only(LayersTarget::Preview, label, area));
     let unmet = missing(params, protocol);
     if !unmet.is_empty() {
-        let (note, rest) = body.split_top(if area.h >= 260.0 { 34.0 } else { 16.0 });
+        let (note, rest) = area.split_top(if area.h >= 200.0 { 34.0 } else { 16.0 });
         let text = tr!("This run assumes {needs}.", needs = listed(&unmet));
         scene.fit_text(note, &[&text, tr!("Under other assumptions")], PLAIN.muted().middle());
-        body = rest;
+        area = rest;
     }
-    let body = body.centered(body.w.min(620.0), body.h.min(330.0));
-    Stage::new(sketch, body, cast::node_radius(scene, body.h.min(body.w * 0.56) / 8.0))
-        .draw(now, play, scene);
+    let area = area.centered(area.w.min(480.0), area.h.min(300.0));
+    let radius = cast::node_radius(scene, (area.h.min(area.w) / 11.0).max(12.0));
+    Stage::new(sketch, area, radius).draw(now.max(sketch.start), play, scene);
 }
 
 /// Returns the id of a message.
@@ -78,7 +76,9 @@ fn remark(look: &Look) -> (&str, Color) {
 impl<'a> Stage<'a> {
     fn new(sketch: &'a Sketch, area: Rect, radius: f32) -> Self {
         let has_clients = sketch.actors.len() > sketch.node_count();
+        let is_upright = area.w < 1.6 * area.h;
         let shares: &[(f32, f32)] = match sketch.node_count() {
+            _ if has_clients && is_upright => &[(0.22, 0.52), (0.78, 0.52), (0.36, 1.0)],
             _ if has_clients => &[(0.36, 0.0), (0.67, 0.56), (0.36, 1.0)],
             3 => &[(0.22, 0.0), (0.8, 0.5), (0.22, 1.0)],
             _ => &[(0.22, 0.0), (0.78, 0.0), (0.78, 1.0), (0.22, 1.0)],
@@ -94,13 +94,17 @@ impl<'a> Stage<'a> {
             shares.iter().map(|it| Rect::around(at(*it), radius, radius)).collect();
         if has_clients {
             let half = radius * 0.7 + 21.0;
-            places.push(Rect::around(at((0.0, 0.0)).offset(40.0, 0.0), 40.0, half));
-            places.push(Rect::around(at((1.0, 0.56)).offset(-40.0, 0.0), 40.0, half));
+            let clients = match is_upright {
+                true => [0.22, 0.78].map(|x| Point::new(at((x, 0.0)).x, area.y + half + 4.0)),
+                false => [at((0.0, 0.0)).offset(40.0, 0.0), at((1.0, 0.56)).offset(-40.0, 0.0)],
+            };
+            places.extend(clients.map(|it| Rect::around(it, 42.0, half)));
         }
         Self { sketch, area, radius, places }
     }
 
-    fn draw(&self, now: Time, play: Playback<'_>, scene: &mut Scene) {
+    fn draw(&self, now: Time, play: Option<Playback<'_>>, scene: &mut Scene) {
+        let (is_current, play) = (play.is_some(), play.unwrap_or(Playback::PAUSED));
         let (sketch, id) = (self.sketch, |index: usize| NodeId(index as u8));
         let links = sketch.actors.iter().enumerate().flat_map(|(index, actor)| {
             let others = (0..index).filter(|it| actor.home.is_none_or(|home| home == *it));
@@ -132,8 +136,8 @@ impl<'a> Stage<'a> {
                 let message = sketch.messages.iter().find(|it| id_of(it) == id);
                 message.map_or_default(|it| it.value.clone())
             },
-            names_partition: true,
-            is_main_run: true,
+            names_partition: false,
+            is_main_run: is_current,
             play,
         };
         let earlier_hits = std::mem::take(&mut scene.hits);
@@ -150,17 +154,18 @@ impl<'a> Stage<'a> {
 
     fn actor(&self, index: usize, now: Time) -> Option<Actor> {
         let (actor, place) = (&self.sketch.actors[index], self.places[index]);
-        let (look, captions) = (actor.look(now)?, vec![actor.name.clone()]);
+        let look = actor.look(now)?;
         let body = if actor.home.is_some() {
             let (text, color) = remark(look);
             Body::Client(ClientBody {
                 room: place,
-                captions,
+                captions: Vec::new(),
                 outcome: vec![text.to_owned()],
                 color,
             })
         } else {
-            let has_client = self.sketch.actors.iter().any(|it| it.home == Some(index));
+            let client = self.sketch.actors.iter().position(|it| it.home == Some(index));
+            let has_client = client.is_some_and(|it| self.places[it].bottom() > place.center().y);
             let side = match place.center().x < self.area.center().x {
                 true if has_client => Side::Above,
                 false if has_client => Side::Below,
@@ -170,7 +175,7 @@ impl<'a> Stage<'a> {
             Body::Node(NodeBody {
                 at: place.center(),
                 radius: self.radius,
-                captions,
+                captions: vec![actor.name.clone()],
                 side,
                 value: look.value.clone(),
                 status: look.status,

@@ -48,8 +48,6 @@ const PROPOSALS: [u8; SERVERS as usize] = [1, 0, 1];
 const LATENCY: Time = Time::ms(10);
 /// The time by which every replica of a store has the first value. Its sketch starts then.
 const READY: Time = Time::ms(305);
-/// The time by which the second write is over.
-const WRITTEN: Time = Time::ms(460);
 const LENGTH: Time = Time::ms(700);
 
 /// Records the protocol with this id on the map.
@@ -125,12 +123,7 @@ fn store(server: AnyServer, is_partitioned: bool) -> Preview {
             tr!("{node} waits for a majority, and the read times out."),
         ),
     };
-    Preview {
-        outcome: (label.to_owned(), color),
-        ending,
-        written: Some(WRITTEN),
-        ..Preview::new(sketch)
-    }
+    Preview { outcome: (label.to_owned(), color), ending, is_store: true, ..Preview::new(sketch) }
 }
 
 fn consensus(server: AnyServer, is_partitioned: bool) -> Preview {
