@@ -95,7 +95,7 @@ fn the_picture_changes_before_a_dragged_slider_is_released() {
 fn a_slider_that_returns_to_its_position_restores_the_opening() {
     const CAPTION: &str = "document.querySelector('.caption p.serif').textContent";
     let reader = Reader::without_motion("cap/");
-    for (id, control) in [("cap", "lat"), ("partitions", "to"), ("latency", "sla")] {
+    for (id, control) in [("cap", "lat"), ("partitions", "to"), ("latency", "scale")] {
         reader.open_page(&format!("{id}/"));
         let start = format!(
             "const [range, field] = document.querySelectorAll('[data-see=\"control:{control}\"] input');

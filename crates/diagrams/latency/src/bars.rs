@@ -1,6 +1,6 @@
 //! Draws latencies as rows of bars, and the latency target as a line across them.
 //!
-//! Both the main picture and the tab "All levels" use these rows. A *strategy* is one way of
+//! Both the pane `levels` and the tab "All levels" use these rows. A *strategy* is one way of
 //! reading or writing, and its *track* is the room for its bar.
 
 use super::costs::{Costs, Strategy};

@@ -1,4 +1,4 @@
-//! Draws the lower part of the main picture: a bar for the read latency at each of a few
+//! Declares the panes, and draws the pane `levels`: a bar for the read latency at each of a few
 //! consistency levels, from the weakest to the strongest.
 //!
 //! One line crosses the bars: the latency target, or without one the time that light needs. Two of
@@ -32,6 +32,8 @@ pub const PANES: &[Pane] = &[
         .about(tr!(const "A local read and a read at the chosen level race across a map.")),
     Pane {
         place: Place::Below,
+        is_default: false,
+        has_tab: false,
         ..Pane::new(LEVELS, tr!(const "Levels"), (290.0, 144.0))
             .about(tr!(const "Each consistency level has a bar for the time that its read takes."))
     },

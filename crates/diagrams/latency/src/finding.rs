@@ -6,7 +6,7 @@ use super::journey::Journey;
 use super::measure::{Median, own_reads};
 use super::narration::result_cue;
 use super::params::ConsistencyLevel;
-use super::race::Races;
+use super::race::{self, Races};
 use super::target::LatencyTarget;
 use super::{guarantee, reason};
 use figure::{
@@ -230,7 +230,7 @@ impl Outcome for Reads<'_> {
         let (title, sentence) = match self.finding {
             Finding::Answered(read, latency) => {
                 let (title, sentence) = self.answered(read, latency);
-                return checked(&title, sentence);
+                return checked(&title, sentence).termed(race::names(params.values.level)[1]);
             }
             Finding::Failed(read) if self.is_single => {
                 let sentence = match read.outcome {

@@ -15,7 +15,7 @@
 //!   its requests.
 //! - `journey` finds the messages of a read, `race` pairs reads at two levels, and `narration`
 //!   describes them. `reason` answers "Why?" from the journey of the median read.
-//! - `track` and `curve` draw the main picture, and `all_levels` its tab. Both use the rows of
+//! - `track` draws the main picture. The pane in `curve` and the tab in `all_levels` use the rows of
 //!   `bars`, whose texts are in `names`. `text_alternative` presents the levels as a table.
 //! - `summary` draws the levels on a logarithmic axis.
 //! - `real` adds the latencies of real servers to that tab.
@@ -48,7 +48,7 @@ mod transactions;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends};
+use figure::{Entry, LegendSymbol, Offer, PasteBox, View, concat_legends};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 use store_kit::geography;
@@ -60,23 +60,16 @@ pub static ENTRY: Entry = Entry {
         const "A weak read is answered nearby. A strong read usually waits for distant \
                replicas, and cannot outrun light."
     ),
-    hint: tr!(
-        const "Click a level to run it, or drag the target. To move a replica, open the map and \
-               click a region."
-    ),
-    touch_hint: Some(tr!(
-        const "Tap a level to run it, or drag the target. To move a replica, open the map and \
-               tap a region."
-    )),
+    hint: tr!(const "Select a client to send a request. To move a replica, open the map under “Inspect”."),
     charted: Some("scale"),
-    pictured: &["level"],
     examples: include!("examples.in"),
-    controls: &["level", "sla", "net", "scale", "loss", "crash"],
+    controls: &["level", "net", "scale", "loss", "crash"],
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,
     panes: curve::PANES,
     labels: summary::LABELS,
     retired: &[figure::Retired::view("history", "lanes")],
+    offers: &[Offer::new("map", tr!(const "The regions, where you can move a replica"))],
     legend: &SYMBOLS,
     claims: &[("promise", tr!(const "guarantee of the level"))],
     ..base_entry!(cluster::entry::<diagram::Latency>("latency", 8))
@@ -88,7 +81,7 @@ views! {
         const "Each row lists the reads and writes that wait for the same replicas, measured \
                without faults. Select one to run the store that way."
     )),
-    Map => geography::MAP_VIEW,
+    Map => View { tab: false, ..geography::MAP_VIEW },
     Messages => geography::MESSAGES_VIEW,
 }
 

@@ -69,7 +69,7 @@ fn menus_start_with_plain_actions() {
 
 #[test]
 fn a_partition_on_the_latency_map_replays_the_read() {
-    let mut figure = opening("latency");
+    let mut figure = crate::latency::start_with_levels();
     press(&mut figure, ActionId::Partition);
     assert_eq!(figure.report().headline.title, "Your read fails");
     let failure = "The linearizable read fails after 1.2 s. The retry failed too. C did not know \
@@ -199,7 +199,7 @@ fn a_violation_that_the_replicas_do_not_show_points_to_the_logs() {
     let cause = figure.report().caption.expect("a caption");
     assert!(cause.contains("lacked a committed entry. The picture shows only x"), "{cause}");
     let texts = picture(&mut figure, "comparison");
-    for expected in ["Leaders have all committed entries", "incomplete", "wins term"] {
+    for expected in ["Leaders have all", "lacked an entry", "wins term"] {
         assert!(texts.contains(expected), "{expected}: {texts}");
     }
 }
@@ -264,7 +264,7 @@ fn a_heal_plays_until_the_selected_run_has_recovered() {
     finish(&mut guardian);
     picture(&mut guardian, "comparison");
     guardian.seek(guardian.narration().consequence(heal));
-    assert!(caption(&guardian).starts_with("Without the mechanism"), "{}", caption(&guardian));
+    assert!(caption(&guardian).contains("caught up"), "{}", caption(&guardian));
 }
 
 #[test]

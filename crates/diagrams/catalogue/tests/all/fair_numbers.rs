@@ -1,6 +1,6 @@
 //! A fault must not flatter a store's numbers, and a label must agree with its number.
 
-use crate::agreeing_texts::{after_change, picture};
+use crate::agreeing_texts::{picture, with_change};
 use crate::helpers::{amount, measured, run};
 use crate::slider_helpers::sampled_run;
 use figure::HistoryEventKind;
@@ -61,7 +61,7 @@ fn a_card_names_both_choices_and_claims_no_more_than_its_numbers() {
 
 #[test]
 fn latency_explains_the_lucky_and_the_unlucky_reads_under_loss() {
-    let mut figure = after_change("latency", "loss", "30%");
+    let mut figure = with_change(crate::latency::start_with_levels(), "loss", "30%");
     let caption = figure.report().caption.expect("a caption");
     assert!(caption.contains("would be fresh") && caption.contains("to arrive"), "{caption}");
     let bars = picture(&mut figure, "curve");

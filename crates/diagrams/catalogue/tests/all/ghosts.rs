@@ -23,7 +23,7 @@ fn a_drag_keeps_the_ghost_and_the_scale_from_before_its_start() {
         let hits = draw(figure, 0, SIZE).hits;
         hits.iter().find(|hit| hit.symbol == "sla").expect("the target").rect.center().x as i32
     };
-    let mut figure = opening("latency");
+    let mut figure = crate::latency::start_with_levels();
     let mut places = vec![target(&mut figure)];
     for scale in ["150", "175", "300", "150"] {
         let ghosts = ghosts_after(&mut figure, "scale", scale);
@@ -37,7 +37,7 @@ fn a_drag_keeps_the_ghost_and_the_scale_from_before_its_start() {
 
 #[test]
 fn an_export_is_the_picture_of_its_link() {
-    let mut figure = opening("latency");
+    let mut figure = crate::latency::start_with_levels();
     assert!(!ghosts_after(&mut figure, "scale", "150").is_empty());
     let (mut export, mut linked) = (Scene::default(), run(&figure.link(false).to_string()));
     linked.seek(figure.now());
@@ -107,7 +107,7 @@ fn a_loss_that_delayed_the_read_stays_on_the_map() {
 
 #[test]
 fn a_bar_has_its_latency_only_after_its_read_has_returned() {
-    let mut figure = opening("latency");
+    let mut figure = crate::latency::start_with_levels();
     let shown = [1_050, 1_300, 1_400].map(|ms| {
         figure.seek(machine::Time::ms(ms));
         main_texts(&mut figure).iter().any(|text| text.starts_with("295"))

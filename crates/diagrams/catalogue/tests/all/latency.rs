@@ -326,14 +326,16 @@ fn the_sampled_read_takes_its_round_trips_at_every_latency() {
 fn the_labels_of_a_race_agree_with_each_other() {
     let count = |query: &str, fragment: &str| {
         let script = "pace=manual&values=ordered&len=3s&ev=ic1-1@0.6,ic1-1@1,ic3-0@1.1";
-        let mut figure = crate::helpers::run(&format!("latency?{query}&{script}"));
+        let mut figure =
+            crate::helpers::run(&format!("latency?{query}&panes=stage,levels&{script}"));
         let texts = crate::first_screen::main_texts(&mut figure);
         texts.iter().filter(|text| text.contains(fragment)).count()
     };
     assert_eq!(count("level=index", "had x = 1 when read"), 1, "Singapore has caught up");
     assert_eq!(count("level=index", "= 1 + 225 + 69"), 1, "the read takes 295 ms");
     assert_eq!(count("level=index", "~"), 0, "every row has measured the script's read");
-    let mut unread = crate::helpers::run("latency?level=index&pace=manual&len=3s&ev=ic1-1@0.6");
+    let mut unread =
+        crate::helpers::run("latency?level=index&pace=manual&len=3s&panes=levels&ev=ic1-1@0.6");
     let texts = crate::first_screen::main_texts(&mut unread);
     assert_eq!(texts.iter().filter(|text| text.contains("~ marks a prediction")).count(), 1);
     assert_eq!(count("level=epaxos", "2 × 166"), 1, "the read takes 332 ms");
@@ -342,7 +344,7 @@ fn the_labels_of_a_race_agree_with_each_other() {
 
 #[test]
 fn the_target_sorts_the_levels_without_changing_the_run() {
-    let mut figure = run("latency?len=3s");
+    let mut figure = run("latency?len=3s&panes=levels");
     finish(&mut figure);
     let (hash, report) = (figure.hash(), figure.report());
     assert_eq!(run("latency?len=3s&sla=200ms").hash(), hash);
@@ -357,9 +359,25 @@ fn the_target_sorts_the_levels_without_changing_the_run() {
     }
 }
 
+/// Opens the page's start with the bars of the levels below the map, and with a latency target.
+pub fn start_with_levels() -> Figure {
+    let link = Link::parse("latency?sla=200ms&panes=stage,levels").0;
+    let mut figure = entry().open(&link);
+    while figure.work(10_000) {}
+    figure.seek(Time::ms(1_500));
+    figure
+}
+
+#[test]
+fn the_page_opens_on_two_reads_without_the_other_levels() {
+    let texts = picture(&mut opening("latency"), "curve");
+    assert!(texts.contains("Local read") && texts.contains("Your linearizable read"), "{texts}");
+    assert!(!texts.contains("Causal") && !texts.contains("Target"), "{texts}");
+}
+
 #[test]
 fn dragging_the_target_changes_it() {
-    let mut figure = opening("latency");
+    let mut figure = start_with_levels();
     let hits = crate::first_screen::draw(&mut figure, 0, (902.0, 460.0)).hits;
     let grip = hits.iter().find(|hit| hit.symbol == "sla").expect("the target").rect.center();
     let dragged = |dx| figure.gesture_action(&[grip, grip.offset(dx, 0.0)]);
@@ -418,7 +436,7 @@ fn a_read_that_finds_no_value_says_so() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn the_wait_of_one_read_is_not_called_a_median() {
-    let mut figure = opening("latency");
+    let mut figure = start_with_levels();
     finish(&mut figure);
     let one = picture(&mut figure, "curve");
     assert!(one.contains("Wait of one read") && !one.contains("Median"), "{one}");

@@ -162,7 +162,7 @@ fn the_readers_read_stays_on_every_network() {
     let mut figure = opening("latency");
     for network in ["zone", "continents", "region", "planet"] {
         figure = moved(figure, &[("net", network)]);
-        assert!(title(&figure).ends_with("the target"), "{network}");
+        assert!(title(&figure).starts_with("Your read takes"), "{network}");
     }
     assert_eq!(figure.link(true), opening("latency").link(true));
 }

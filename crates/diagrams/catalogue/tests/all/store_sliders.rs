@@ -118,7 +118,7 @@ fn a_level_keeps_its_latency_when_it_is_selected() {
     let [other, selected] = ["index", "bounded"].map(|level| {
         let mut figure = measured(&format!(
             "latency?level={level}&writes=local&pace=manual&values=ordered&len=2s\
-             &ev=ic1-1@0.6,ic1-1@1,ic3-0@1.1"
+             &panes=levels&ev=ic1-1@0.6,ic1-1@1,ic3-0@1.1"
         ));
         let hits = draw(&mut figure, Some("curve")).hits;
         let bar = hits.iter().find(|hit| hit.target.as_str() == "way:bounded").expect("a bar");
