@@ -13,7 +13,7 @@ use sim::Network;
 pub enum FaultKind {
     /// No fault.
     Healthy,
-    /// Messages are late, and some are lost.
+    /// Messages are late, or some are lost, in one direction or both.
     Degraded,
     /// The links alternate between failing and working.
     Flapping,
@@ -59,10 +59,10 @@ impl FaultKind {
             Self::Healthy
         } else if params.flap {
             Self::Flapping
-        } else if params.direction != Direction::Both {
-            Self::Asymmetric
         } else if params.loss < Ratio::ONE {
             Self::Degraded
+        } else if params.direction != Direction::Both {
+            Self::Asymmetric
         } else {
             Self::Full
         }

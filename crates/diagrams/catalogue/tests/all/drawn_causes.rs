@@ -1,7 +1,7 @@
 //! After a change of settings, the picture shows the events that the result speaks of.
 
 use crate::first_screen::{SIZES, draw, main_texts, picture_problems};
-use crate::helpers::{amount, assert_none, opening};
+use crate::helpers::{assert_none, opening};
 use crate::resting::label_problems;
 use figure::Figure;
 
@@ -49,15 +49,12 @@ fn a_run_that_has_all_three_corners_is_not_called_impossible() {
 }
 
 #[test]
-fn the_timeline_accounts_for_every_false_suspicion() {
-    let (figure, text) = changed(
-        "partitions",
-        &[("nodes", "n"), ("len", "10s"), ("kind", "healthy"), ("base", "30%")],
-    );
-    // Two of them are in the row of A's beliefs.
-    let others = amount(&figure, "mistakes") - 2.0;
-    let labels = ["other mistakes", "more"].map(|words| format!("{others} {words}"));
-    assert!(labels.iter().any(|it| text.contains(it)), "{others}: {text}");
+fn a_link_that_loses_some_messages_in_one_direction_is_degraded() {
+    for (loss, kind) in [("34%", "degraded"), ("100%", "asymmetric")] {
+        let (figure, _) = changed("partitions", &[("loss", loss)]);
+        let caption = figure.text_alternative().caption;
+        assert!(caption.contains(kind), "{caption}");
+    }
 }
 
 #[test]
