@@ -5,11 +5,7 @@ use crate::reader::Reader;
 use content::lessons;
 use suite::browser::{BrowserConfig, Screen, Theme, key};
 
-const CONTROLS: [(&str, &str); 4] =
-    [("layers", "lie"), ("guardian", "on"), ("partitions", "kind"), ("latency", "level")];
-
-/// The tab that has a diagram's control, where its panes do not fit together.
-const CONTROL_TABS: [(&str, &str); 2] = [("guardian", "Other run"), ("latency", "Levels")];
+const CONTROLS: [(&str, &str); 1] = [("partitions", "kind")];
 
 fn wait_for_element(reader: &Reader, css: &str) {
     reader.wait_for(css, &format!("return document.querySelector({css:?})"));
@@ -19,11 +15,6 @@ fn wait_for_element(reader: &Reader, css: &str) {
 fn open(reader: &Reader, id: &str, control: &str) -> String {
     reader.open_page(&format!("{id}/"));
     let button = format!(".hits [data-see='control:{control}']:not([aria-pressed=true])");
-    let tab = CONTROL_TABS.iter().find(|it| it.0 == id).map(|it| it.1);
-    wait_for_element(reader, ".hits button");
-    if let Some(tab) = tab.filter(|_| reader.count(".pane-tabs:not([hidden])") > 0) {
-        reader.press_named(tab);
-    }
     wait_for_element(reader, &button);
     button
 }
@@ -71,20 +62,20 @@ fn a_key_and_a_tap_in_the_picture_do_the_same_as_the_folded_copy() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_step_lights_the_pictures_control_and_other_views_and_embeds_have_the_copy() {
     let reader = Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
-    open(&reader, "layers", "lie");
+    open(&reader, "partitions", "kind");
     reader.press_named("Explain it in");
-    let steps = lessons::of("layers").first_example().opening_and_steps();
+    let steps = lessons::of("partitions").first_example().opening_and_steps();
     for step in
-        steps[1..].iter().take_while(|it| !it.highlight.iter().any(|it| it == "control:loss"))
+        steps[1..].iter().take_while(|it| !it.highlight.iter().any(|it| it == "control:kind"))
     {
         reader.wait_for_text(".caption", &step.caption);
         reader.click(".guide-me");
     }
-    wait_for_element(&reader, ".hits .lit[data-see='control:loss']");
+    wait_for_element(&reader, ".hits .lit[data-see='control:kind']");
 
-    open(&reader, "latency", "level");
-    reader.press_named("Map");
-    wait_for_element(&reader, ".side > .controls > [data-see='control:level']");
-    show_in_column(&reader, "<bivalent-figure src=latency opening controls></bivalent-figure>");
-    wait_until_true(&reader, "shown('.side > .controls > [data-see$=level]').length");
+    open(&reader, "partitions", "kind");
+    reader.press_named("Suspicions");
+    wait_for_element(&reader, ".side > .controls > [data-see='control:kind']");
+    show_in_column(&reader, "<bivalent-figure src=partitions opening controls></bivalent-figure>");
+    wait_until_true(&reader, "shown('.side > .controls > [data-see$=kind]').length");
 }

@@ -82,7 +82,11 @@ impl DetectorOutcome<'_> {
             false if is_fleeting => tr!("False suspicions elsewhere").to_owned(),
             false => tr!("Node {by} wrongly suspects {of}"),
         };
-        Headline::of(&self.input.accuracy_verdict(), title, sentence)
+        let headline = Headline::of(&self.input.accuracy_verdict(), title, sentence);
+        match !is_selected && is_fleeting {
+            true => headline.plainly(tr!("A live node is suspected")),
+            false => headline.termed(tr!("False suspicion")),
+        }
     }
 
     fn past_headline(&self, change: &SuspicionChange, mistakes: u32) -> Headline {
@@ -197,11 +201,13 @@ impl Outcome for DetectorOutcome<'_> {
                     node = text::id(node)
                 );
                 Headline::new(Tone::Measured, tr!("A crash hides the link fault"), sentence)
+                    .plainly(tr!("The node is really down"))
                     .explained_by("accurate")
             }
             Finding::RestartUnnoticed(change) => {
                 let sentence = outlasted_restart(&change);
                 Headline::new(Tone::Waiting, tr!("A restart is not yet noticed"), sentence)
+                    .plainly(tr!("A live node is suspected"))
                     .explained_by("accurate")
             }
             Finding::Crashed(_, true) => {
@@ -213,9 +219,11 @@ impl Outcome for DetectorOutcome<'_> {
             Finding::Crashed(_, false) => {
                 let verdict = input.completeness_verdict();
                 Headline::of(&verdict, tr!("A crash is not yet detected"), &verdict.explanation)
+                    .plainly(tr!("A crashed node is trusted"))
             }
             Finding::PastMistakes(change, mistakes) => {
-                self.past_headline(&change, mistakes).explained_by("accurate")
+                let headline = self.past_headline(&change, mistakes).explained_by("accurate");
+                headline.plainly(tr!("The detector was wrong"))
             }
             Finding::NoMistake(has_outlasted_restart) => {
                 let sentence = if has_outlasted_restart {
@@ -225,6 +233,7 @@ impl Outcome for DetectorOutcome<'_> {
                     tr!("No live node has been suspected so far.")
                 };
                 Headline::of(&input.accuracy_verdict(), tr!("No false suspicions"), sentence)
+                    .plainly(tr!("The detector is right"))
             }
         };
         // A question that is still open at the end of the run is a measurement.

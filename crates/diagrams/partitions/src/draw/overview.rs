@@ -2,14 +2,11 @@
 //! shows how a silence turns into a belief.
 //!
 //! `by` is the monitoring node, and `of` is the monitored node. From the top, the timeline's rows
-//! show the true state of `of` and its link, the suspicion level, and `by`'s belief about `of`. A
-//! last row marks the false suspicions of the other pairs, which the result also counts.
+//! show the true state of `of` and its link, the suspicion level, and `by`'s belief about `of`.
 
 use super::{CRASHED, Picture, UP, WRONG, cards, kinds, wire};
 use crate::ground_truth::{FaultKind, LinkState};
 use crate::params::HeartbeatChoice;
-use crate::record::SuspicionChange;
-use crate::report::ReportInput;
 use crate::target::DetectorTarget;
 use crate::text;
 use diagram_kit::cast::cross;
@@ -37,9 +34,6 @@ const LINK_SAMPLES: u64 = 800;
 const CORNER_RADIUS: f32 = 3.0;
 /// The smallest width of a false suspicion that is marked with a cross.
 const CROSS_WIDTH: f32 = 12.0;
-
-/// The height of the row for the other pairs, with the gap above it.
-const OTHERS_HEIGHT: f32 = 20.0;
 
 /// The start and end of a period.
 type Period = (Time, Time);
@@ -104,11 +98,8 @@ fn draw_timeline(picture: &Picture<'_>, timeline: Rect, zoom: f32, scene: &mut S
     let (margin, names_width, size) =
         if canvas.is_narrow() { (8.0, 70.0, 13.0) } else { (16.0, 106.0, 14.0) };
     let (bar_height, (by, of)) = ((canvas.h * 0.14).clamp(22.0, 40.0), text::ids(params.pair()));
-    let mistakes = other_mistakes(picture);
-    let others_height = if mistakes.is_empty() { 0.0 } else { OTHERS_HEIGHT };
-    let rows = [Fixed(bar_height), Share(1.0), Fixed(bar_height + others_height), Fixed(14.0)];
-    let [truth, level, beliefs, _] = timeline.rows(rows, (canvas.h * 0.04).min(8.0));
-    let (belief, others) = beliefs.split_top(bar_height);
+    let rows = [Fixed(bar_height), Share(1.0), Fixed(bar_height), Fixed(14.0)];
+    let [truth, level, belief, _] = timeline.rows(rows, (canvas.h * 0.04).min(8.0));
     let is_timeout = params.method() == Method::Fixed && params.topology == HeartbeatChoice::All;
     let level_names: &[&str] = match is_timeout {
         true => &[&tr!("Time since {of}'s last heartbeat"), &tr!("{of}'s silence")],
@@ -129,7 +120,7 @@ fn draw_timeline(picture: &Picture<'_>, timeline: Rect, zoom: f32, scene: &mut S
     let span_us = ((default_span.as_us() as f32 * zoom) as u64).clamp(1, params.length.as_us());
     let to_us = picture.now().as_us().max(span_us);
     let scale = Lanes {
-        rect: Rect { h: beliefs.bottom() - truth.y, ..truth },
+        rect: Rect { h: belief.bottom() - truth.y, ..truth },
         count: 1,
         from_us: to_us - span_us,
         to_us,
@@ -139,44 +130,10 @@ fn draw_timeline(picture: &Picture<'_>, timeline: Rect, zoom: f32, scene: &mut S
     timeline.draw_level(level, belief.y, scene);
     timeline.draw_losses(level.bottom(), scene);
     timeline.draw_belief(belief, scene);
-    if !mistakes.is_empty() {
-        timeline.draw_other_mistakes(&mistakes, others.split_top(3.0).1, scene);
-    }
     draw_axis(scene, &timeline.scale, canvas, None);
 }
 
-/// Returns the start times of the other pairs' false suspicions in the whole run. If none of them
-/// ever ends, the list is empty, because the nodes above the timeline show lasting suspicions.
-fn other_mistakes(picture: &Picture<'_>) -> Vec<Time> {
-    let Picture { params, truth, .. } = *picture;
-    let run = ReportInput { params, record: truth.record, truth, now: params.length };
-    let others = || run.mistakes().filter(|it| it.pair() != params.pair());
-    let ends = |it: &SuspicionChange| {
-        run.record.last_change(it.pair(), params.method(), run.now) != Some(it)
-    };
-    if others().any(ends) { others().map(|it| it.at).collect() } else { Vec::new() }
-}
-
 impl Timeline<'_> {
-    /// Counts the other pairs' false suspicions so far, and marks the start of each.
-    fn draw_other_mistakes(&self, starts: &[Time], area: Rect, scene: &mut Scene) {
-        let starts = &starts[..starts.partition_point(|at| *at <= self.picture.now())];
-        let ((label, row), count) = (area.split_left(self.scale.rect.x - area.x), starts.len());
-        let names = [
-            tr!("{count} other mistake" | "{count} other mistakes" % count),
-            tr!("{count} more"),
-            format!("+{count}"),
-        ];
-        scene.fit_text(label, &names.each_ref().map(String::as_str), TextStyle::new(13.0));
-        scene.rect(row, CORNER_RADIUS, Style::fill(Color::Gray).alpha(14));
-        let visible = starts.iter().map(|at| at.as_us()).filter(|at| *at >= self.scale.from_us);
-        let mut xs: Vec<f32> = visible.map(|at| self.scale.x(at).round()).collect();
-        xs.dedup();
-        for x in xs {
-            scene.rect(Rect { x: x - 1.0, w: 2.0, ..row }, 0.0, WRONG);
-        }
-    }
-
     /// Returns the visible part of a period in a row, at least two pixels wide.
     fn period_rect(&self, row: Rect, (from, to): Period) -> Option<Rect> {
         let (from, to) = (from.as_us().max(self.scale.from_us), to.min(self.picture.now()).as_us());
