@@ -145,7 +145,9 @@ impl Outcome for HolOutcome<'_> {
             (_, Finding::Late) => (Tone::Measured, tr!("No stream blocked another"), TCP),
             _ => (Tone::Measured, tr!("Stalled by missing packets"), TCP),
         };
-        Headline::new(tone, title, sentence).explained_by(VERDICTS[transport][BLOCKING])
+        let term = (tone == Tone::Violated).then(|| tr!("Head-of-line blocking").to_owned());
+        Headline { term, ..Headline::new(tone, title, sentence) }
+            .explained_by(VERDICTS[transport][BLOCKING])
     }
 
     /// A stall is complete just before either transport gets the lost data. A packet that the

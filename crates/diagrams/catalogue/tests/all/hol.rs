@@ -147,3 +147,16 @@ fn a_loss_is_named_beside_its_own_row_or_with_its_stream() {
     assert_eq!(places_of("ev=d2@0", 300, "stream 3: packet 3 is lost").len(), 1);
     assert_eq!(places_of("ev=d3@0,d4@0", 300, "packet 4 is lost").len(), 1);
 }
+
+#[test]
+fn the_picture_ends_on_the_last_stall_at_its_usual_scale() {
+    let mut figure = run("hol?loss=0%&ev=d20@0");
+    for size in SIZES {
+        let [stalled, done] = [Time::ms(750), figure.end()].map(|at| {
+            figure.seek(at);
+            let hits = draw(&mut figure, 0, size).hits;
+            hits.iter().find(|hit| hit.symbol == "lost").expect("the lost packet").rect.w
+        });
+        assert!((stalled - done).abs() < 0.1, "{size:?}: {stalled}, {done}");
+    }
+}

@@ -27,6 +27,7 @@ use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::{Color, Hit, PlacedPane, Point, Rect, Scene, Shape, Style, TextStyle};
 use sim::LossReason;
+use std::cmp::Reverse;
 
 /// The corner radius of rows, bands and packets.
 const CORNER_RADIUS: f32 = 4.0;
@@ -112,6 +113,7 @@ pub const PANES: &[Pane] = &[
         .about(tr!(const "The same packets of several streams arrive over TCP and over QUIC.")),
     Pane {
         is_default: false,
+        has_tab: false,
         ..Pane::new(TCP_PANE, tr!(const "TCP"), (330.0, 180.0))
             .about(tr!(const "The packets of several streams arrive over TCP."))
     },
@@ -184,16 +186,25 @@ pub fn draw(picture: &Picture<'_>, pane: PlacedPane, scene: &mut Scene) {
     }
 }
 
-/// Returns the visible period: the recent past, or the whole run once both transports are done.
+/// Returns the visible period, which is the recent past. It stops advancing before the run's last
+/// stall would leave it.
 fn window(picture: &Picture<'_>, is_narrow: bool) -> (Time, Time) {
-    let now = picture.now;
-    if picture.lanes.iter().all(|lane| lane.done().is_some_and(|done| done <= now)) {
-        return (Time::ZERO, picture.end);
-    }
     // A part of the longest period keeps the packets wide enough for their numbers.
     let span = (picture.span * if is_narrow { 8 } else { 12 } / 21).max(Time::us(1));
     let span = if is_narrow { span } else { span.max(stall_span(picture)) };
-    (now.saturating_sub(span), now.max(span))
+    let margin = picture.packet_time * 2;
+    let latest = last_stall(picture)
+        .map_or(Time::MAX, |(from, to)| (from.saturating_sub(margin) + span).max(to + margin));
+    let to = picture.now.min(latest).max(span);
+    (to - span, to)
+}
+
+/// Returns the start and the end of the stall that ends last, in a run that delivers all its data.
+fn last_stall(picture: &Picture<'_>) -> Option<(Time, Time)> {
+    let frames = picture.lanes.iter().flat_map(|lane| lane.due.iter().zip(&lane.delivered));
+    let late = frames.filter_map(|(due, delivered)| due.zip(*delivered)).filter(|it| it.0 < it.1);
+    let is_complete = picture.lanes.iter().all(|lane| lane.done().is_some());
+    late.max_by_key(|&(due, delivered)| (delivered, Reverse(due))).filter(|_| is_complete)
 }
 
 /// Returns the period that shows a loss together with its repair, as far as the packets' numbers
@@ -324,7 +335,7 @@ impl Panel<'_> {
                 Some(_) => packet.ended + *one_way / 2,
             };
             let is_too_old = at.as_us() < self.rows.from_us;
-            if at > *now || (is_too_old && packet.lost.is_none()) {
+            if at > *now || at.as_us() > self.rows.to_us || (is_too_old && packet.lost.is_none()) {
                 continue;
             }
             let first_frame =
