@@ -162,8 +162,8 @@ fn a_double_click_on_next_does_not_skip_a_question() {
 fn the_button_in_the_picture_acts_before_the_decisive_event_and_plays_to_the_outcome() {
     let reader = Reader::on_desktop("evidence/");
     for (id, button, result) in [
-        ("evidence", "Click to crash", "A crash ends the pause"),
-        ("partitions", "Click to heal", "No false suspicions"),
+        ("evidence", "Let the storage check tokens", "Late request rejected"),
+        ("partitions", "Crash B instead", "The crash is detected"),
     ] {
         reader.open_page(&format!("{id}/"));
         reader.press_named(button);

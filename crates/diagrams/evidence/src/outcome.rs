@@ -65,7 +65,13 @@ impl<'a> LeaseOutcome<'a> {
                 tr!("{holder} loaded the data, although the lease had ended {delay} earlier.")
             }
         };
-        Headline::new(Tone::Violated, title, sentence)
+        let headline = Headline::new(Tone::Violated, title, sentence);
+        match action.act.kind {
+            ActionKind::Write => headline.termed(tr!("Expired lease")),
+            ActionKind::Read | ActionKind::Load => {
+                headline.plainly(tr!("A replica acted too late"))
+            }
+        }
     }
 
     /// Describes a scripted write that is still travelling to the storage after its lease has ended.
@@ -316,6 +322,7 @@ impl Outcome for LeaseOutcome<'_> {
                          token."
                 );
                 return Headline::new(Tone::Holds, tr!("Late request rejected"), sentence)
+                    .termed(tr!("Fencing"))
                     .explained_by("ascending");
             }
             Finding::TwoHolders { at, old, new } => {
@@ -323,6 +330,7 @@ impl Outcome for LeaseOutcome<'_> {
                     (duration(at.as_us()), marked(old.holder), marked(new.holder));
                 let sentence = tr!("At {at}, {first} and {second} both relied on a lease.");
                 return Headline::new(Tone::Violated, tr!("Two lease holders"), sentence)
+                    .termed(tr!("Split brain"))
                     .explained_by("one-holder");
             }
             Finding::Unnoticed { lease, ended } => {
