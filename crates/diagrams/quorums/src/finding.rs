@@ -75,6 +75,7 @@ impl<'a> QuorumOutcome<'a> {
         let headline = if shared == 0 {
             let rule = tr!("Two quorums may share no replica.");
             Headline::new(Tone::Violated, tr!("A read can miss a write"), sentences(rule, &summary))
+                .termed(tr!("Disjoint quorums"))
         } else {
             let rule = tr!("The quorums share at least {count} replica."
                 | "The quorums share at least {count} replicas." % shared);
@@ -83,6 +84,7 @@ impl<'a> QuorumOutcome<'a> {
                 tr!("Reads see completed writes"),
                 sentences(&rule, &summary),
             )
+            .termed(tr!("Overlapping quorums"))
         };
         headline.explained_by(OVERLAP.0)
     }
@@ -173,9 +175,11 @@ impl Outcome for QuorumOutcome<'_> {
                 Headline::new(Tone::Violated, tr!("Forged value accepted"), sentence)
                     .explained_by(NOTHING_FORGED.id)
             }
-            Finding::Missed(_) => {
-                self.store.headline(report).retitled(tr!("A read missed a write"))
-            }
+            Finding::Missed(_) => self
+                .store
+                .headline(report)
+                .retitled(tr!("A read missed a write"))
+                .termed(tr!("Stale read")),
             Finding::Fresh(read, shared) => self.fresh_headline(read, shared),
             Finding::Store => self.store.headline(report),
         })
