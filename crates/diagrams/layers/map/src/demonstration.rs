@@ -32,7 +32,7 @@ pub struct Demonstration {
     pub branches: Vec<Branch>,
     /// The branches of other limits, starting with the most important.
     pub neighbours: Vec<Branch>,
-    /// The branches that playback follows: those of the acts, or else the usable ones.
+    /// The branches that playback follows: the usable ones, and those of the acts.
     pub followed: Vec<Branch>,
     /// The runs in order. There is none if no small run fits the limit.
     pub acts: Vec<Act>,
@@ -60,13 +60,14 @@ impl Demonstration {
         {
             acts.truncate(1);
         }
-        if working.clone().count() == 0 {
+        if working.count() == 0 {
             acts.extend(offered.clone().find_map(run));
         }
-        let followed = match acts.is_empty() {
-            true => working.filter(|it| applies(params, it[1])).copied().collect(),
-            false => acts.iter().map(|act| act.branch).collect(),
+        let is_followed = |branch: &&Branch| {
+            branch[1..].iter().all(|node| applies(params, node))
+                || acts.iter().any(|act| contains(&act.branch, branch[2]))
         };
+        let followed = offered.filter(is_followed).copied().collect();
         let skipped = Time::s(1).saturating_sub(end);
         let period = (skipped + end) / (1 + ACT_PERIODS * acts.len() as u64).max(3);
         for (index, act) in (0..).zip(&mut acts) {
