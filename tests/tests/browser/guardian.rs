@@ -13,7 +13,7 @@ fn enabling_the_mechanism_fixes_the_run_and_a_counterexample_can_be_opened() {
         "violations that the search found with the mechanism",
         "Number(value) === 0",
     );
-    reader.press_named("Guard the invariant");
+    reader.press_named("Use the mechanism");
     reader.seek(1.0);
     reader.wait_for_verdict("linearizable");
 

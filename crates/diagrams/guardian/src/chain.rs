@@ -66,13 +66,13 @@ static CHAINS: &[Chain] = &[
         labels: [
             tr!(const "No read misses a confirmed write"),
             tr!(const "A partition splits the network"),
-            tr!(const "Wait until a majority agrees"),
+            tr!(const "Wait for a majority"),
             tr!(const "The servers that have agreed"),
             tr!(const "Confirm a write, or become leader"),
         ],
         unit: Unit::Servers,
         threat: tr!(const "A partition leaves running servers on both sides."),
-        invariant: tr!(const "The servers agree on each committed write, and reads see the latest."),
+        invariant: tr!(const "Every read sees the latest acknowledged write."),
         mechanism: tr!(const "More than half of the servers must agree to each leader and write."),
         stress_query: "jitter=0%&rate=5&len=1s",
         nemesis: Nemesis {

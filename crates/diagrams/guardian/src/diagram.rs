@@ -8,13 +8,13 @@
 use super::cards::MECHANISM;
 use super::cause;
 use super::chain;
-use super::comparison;
 use super::config::{Store, StoreState, cluster_config, shown_config};
 use super::draw::Picture;
 use super::episode::Script;
 use super::finding::{MainFinding, invariant_verdict};
 use super::measure;
-use super::narration::{self, NarratedRun};
+use super::narration::NarratedRun;
+use super::overview;
 use super::pair::Pair;
 use super::params::{Guard, Params};
 use super::seed_search::{self, SeedSearch};
@@ -31,7 +31,7 @@ use figure::{
     ValueRole, Verdict, VerdictStatus, sentences,
 };
 use i18n::{tr, translate};
-use machine::{Ratio, Time};
+use machine::Ratio;
 use params::{Parameters, Warning};
 use protocols::store::client::Value;
 use scene::{Color, Point, Scene, Style, Target};
@@ -188,13 +188,13 @@ impl ClusterDiagram for Guardian {
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let pair = &mut *Pair::cached(&self.pair, context.params, context.run.inputs());
         let now = context.run.now();
-        pair.seek(now);
+        pair.catch_up(now);
         if ViewId::of(frame) == ViewId::Comparison {
             scene.rect(scene.bounds(), 0.0, Style::fill(Color::Surface));
             let report = context.monitor.report(context.run, now);
             let script = Script::of(context.params, context.run.inputs(), &report);
             self.initial = script.episode.initial.map(|(_, value)| value);
-            self.centers = comparison::draw(&context, pair, scene);
+            self.centers = overview::draw(&context, pair, scene);
         } else {
             (self.centers, self.initial) = (Vec::new(), None);
             Picture { context, pair, now }.draw(frame, scene);
@@ -244,34 +244,20 @@ impl ClusterDiagram for Guardian {
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
         let ClusterAt { params, run, report } = at;
         let mut pair = Pair::cached(&self.pair, params, run.inputs());
-        let script @ Script { episode, .. } = Script::of(params, run.inputs(), &report);
-        // An episode moves the key messages of both runs, so it cannot wait for the auxiliary work.
-        let has_episode = episode.start > Time::ZERO || params.guard == Guard::Pbft;
-        pair.is_narrated |= has_episode;
-        if has_episode {
+        let script = Script::of(params, run.inputs(), &report);
+        // Steady traffic has too many attempts to narrate one.
+        let is_scripted = params.is_scripted();
+        if is_scripted && params.on {
             pair.control.catch_up(report.now);
         }
         pair.read_attempts(&report);
-        let other = pair.control.report(report.now);
-        let without = if params.on { pair.is_narrated.then_some(other) } else { Some(report) };
-        // Steady traffic has too many attempts to narrate one.
-        let without = without.filter(|_| params.is_manual() || params.guard == Guard::Pbft);
-        let decisive = without.map_or_default(|_| {
-            comparison::shown_attempts(params, without, &pair, episode, report.now)
+        let decisive = is_scripted.then(|| {
+            let without = if params.on { pair.control.report(report.now) } else { report };
+            overview::shown_attempts(params, Some(without), &pair, script.episode, report.now)
         });
-        let narrated = |on, run, report| {
-            let cause = cause::find(&Params { on, ..params.clone() }, report, &pair);
-            NarratedRun::new(
-                [on, on == params.on],
-                run,
-                report,
-                cause,
-                script,
-                decisive[usize::from(on)],
-            )
-        };
-        let control = pair.is_narrated.then(|| narrated(!params.on, &pair.control.run, &other));
-        narration::narrate(params, &narrated(params.on, run, &report), control.as_ref())
+        let decisive = decisive.and_then(|shown| shown[usize::from(params.on)]);
+        let cause = cause::find(params, &report, &pair);
+        NarratedRun::new(params, run, &report, cause, script, decisive).cues()
     }
 
     fn other_outcomes(&self, at: ClusterAt<'_, Self>) -> Vec<protocols::store::client::Outcome> {

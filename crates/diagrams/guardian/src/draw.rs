@@ -67,6 +67,7 @@ impl Picture<'_> {
 
     /// Draws the run without the mechanism above the run with it.
     fn draw_both_runs(&mut self, area: Rect, zoom: f32, scene: &mut Scene) {
+        self.pair.control.seek(self.now);
         let footer_height = if area.is_narrow() { 52.0 } else { 36.0 };
         let (runs, footer) = area.split_top(area.h - footer_height);
         let DrawContext { run, monitor, params, play } = &mut self.context;

@@ -10,8 +10,6 @@ use store_kit::cluster::{ClusterReport, Episode};
 pub struct Script {
     /// The episode of both runs.
     pub episode: Episode,
-    /// True if the preparation includes a partition and an election, so that only requests remain.
-    pub starts_split: bool,
     /// True if servers also crash outside the script.
     pub has_random_crashes: bool,
 }
@@ -20,6 +18,11 @@ impl Params {
     /// Returns true if every request comes from a script or from the reader.
     pub fn is_manual(&self) -> bool {
         self.clients.pace == Pace::Manual && self.guard != Guard::Pbft
+    }
+
+    /// Returns true if the run has no steady traffic.
+    pub fn is_scripted(&self) -> bool {
+        self.clients.pace == Pace::Manual || self.guard == Guard::Pbft
     }
 }
 
@@ -32,33 +35,23 @@ impl Script {
         let Some(first) = inputs.first().filter(|_| has_preparation) else {
             return Self::default();
         };
-        let whole = (Episode { start: first.at, initial: None }, false);
+        let whole = Episode { start: first.at, initial: None };
         // The other mechanisms guard the first write itself.
         let needs_value = matches!(
             params.guard,
             Majority | ReadIndex | Fencing | WriteBack | Masking | Membership
         );
-        let (episode, starts_split) =
+        let episode =
             Self::after_first_write(inputs, report).filter(|_| needs_value).unwrap_or(whole);
-        Self { episode, starts_split, has_random_crashes: params.faults.crashes > 0 }
+        Self { episode, has_random_crashes: params.faults.crashes > 0 }
     }
 
-    /// Returns the episode of a script that completes a write before its first fault, and true if it
-    /// starts with two leaders.
-    fn after_first_write(inputs: &[Input], report: &ClusterReport<'_>) -> Option<(Episode, bool)> {
-        use Intervention::{Command, Partition, Timeout};
+    /// Returns the episode of a script that completes a write before its first fault.
+    fn after_first_write(inputs: &[Input], report: &ClusterReport<'_>) -> Option<Episode> {
         let write = report.operations().first()?;
-        let index = inputs.iter().position(|it| !matches!(it.intervention, Timeout(_)))?;
-        let (next, starts_split) = match &inputs[index + 1..] {
-            [
-                Input { intervention: Partition(_), .. },
-                Input { intervention: Timeout(_), .. },
-                request @ Input { intervention: Command { .. }, .. },
-                ..,
-            ] => (request, true),
-            later => (later.first()?, false),
-        };
-        let episode = Episode::after_first_write(report, next.at)?;
-        (inputs[index].at == write.invoked).then_some((episode, starts_split))
+        let index =
+            inputs.iter().position(|it| !matches!(it.intervention, Intervention::Timeout(_)))?;
+        let episode = Episode::after_first_write(report, inputs.get(index + 1)?.at)?;
+        (inputs[index].at == write.invoked).then_some(episode)
     }
 }

@@ -31,6 +31,9 @@ pub fn invariant_verdict(guard: Guard, report: &ClusterReport<'_>) -> Verdict {
         Some(id) => verdict.id == id,
         None => verdict.status == VerdictStatus::Violated && !report.violates_linearizability(),
     });
+    // Conflicting logs only prepare the violation, which appears with the read.
+    let relevant =
+        relevant.filter(|it| !violation::is_in_logs(it) || !is_about_a_read(guard, report));
     let verdict = relevant.unwrap_or_else(|| report.linearizability());
     // Linearizability is `waiting` until the clients test it. Elections alone test four of the
     // mechanisms, so these use one of Raft's invariants until then.
@@ -48,6 +51,13 @@ pub fn invariant_verdict(guard: Guard, report: &ClusterReport<'_>) -> Verdict {
         _ => return verdict,
     };
     report.invariants().find(|candidate| candidate.id == invariant).unwrap_or(verdict)
+}
+
+/// Returns true if a test of majority quorums has a wrong read, at any time.
+pub fn is_about_a_read(guard: Guard, report: &ClusterReport<'_>) -> bool {
+    let mut whole = *report;
+    whole.now = Time::MAX;
+    guard == Guard::Majority && whole.violates_linearizability()
 }
 
 /// The result of one run up to some time.
@@ -96,7 +106,7 @@ impl<'a> Finding<'a> {
     }
 }
 
-/// Returns the time at which both panels show the result of the whole `main` run.
+/// Returns the time at which the picture shows the results of the whole `main` run and of its control run.
 pub fn moment(params: &Params, mut main: ClusterReport<'_>, pair: &mut Pair) -> Time {
     main.now = params.length;
     let own = invariant_verdict(params.guard, &main);
@@ -185,6 +195,22 @@ impl<'a> MainFinding<'a> {
         }
     }
 
+    /// Adds the plain words or the technical term that a result's title lacks.
+    fn with_both_lines(&self, headline: Headline) -> Headline {
+        use Guard::{Flush, Majority, Membership, ReadIndex};
+        let guards_reads = self.verdict.id == "linearizable"
+            && matches!(self.at.params.guard, Majority | Flush | ReadIndex | Membership);
+        match self.finding {
+            Finding::Violated(_) => {
+                headline.plainly(violation::title(&self.verdict, &self.at.report))
+            }
+            Finding::Holds(_) if guards_reads => headline.plainly(tr!("No read missed a write")),
+            Finding::Holds(_) => headline.plainly(tr!("No rule was broken")),
+            Finding::Unanswered(_) => headline.termed(tr!("Invariant not tested")),
+            Finding::Untested => headline,
+        }
+    }
+
     fn violation_caption(&self) -> String {
         let (params, report) = (self.at.params, &self.at.report);
         let mechanism = params.guard.label();
@@ -267,7 +293,8 @@ impl Outcome for MainFinding<'_> {
             // No listed verdict covers the rejection of an old token.
             Some(listed) => (!listed.waiting || verdict.waiting).then_some(verdict.id),
         };
-        report.unless_forgery_untested(Headline { verdict, ..Headline::new(tone, title, sentence) })
+        let headline = Headline { verdict, ..Headline::new(tone, title, sentence) };
+        report.unless_forgery_untested(self.with_both_lines(headline))
     }
 
     fn moment(&self) -> Option<Time> {

@@ -8,8 +8,7 @@
 //! - `diagram` builds the protocol for each mechanism and computes the verdicts and metrics.
 //! - `params` declares the parameters, including the list of mechanisms.
 //! - `chain` describes each mechanism: its threat, invariant, evidence and action.
-//! - `cards` labels its links, `episode` finds the start of playback, and `narration` narrates both
-//!   runs.
+//! - `episode` finds the start of playback, and `narration` narrates the main run.
 //! - `violation` names a violation, and `cause` finds the recorded action behind it.
 //! - `pair` holds the control run, and `finding` decides the result of either run.
 //! - `seed_search` searches many short runs for a small counterexample.
@@ -18,9 +17,10 @@
 //! - `bisection` finds the step that the mechanism would have prevented.
 //! - `probe` executes one auxiliary run for the search or the bisection.
 //! - `evidence` reads the evidence that each action had from the record of a run.
-//! - `comparison` draws the panes, with `replicas` for a cluster and `attempt` for evidence.
-//! - `summary` draws the whole chain.
-//! - `ring` lays out a cluster, and `traffic` chooses its messages.
+//! - `overview` draws the panes, with `replicas` for the cluster, `cards` for the chain, `attempt`
+//!   for its evidence, and `ghost` for the control run's outcome.
+//! - `summary` draws the chain for a book.
+//! - `ring` lays out a cluster, `tag` labels its replicas, and `traffic` chooses its messages.
 //! - `draw` draws the other views, and `target` lists the objects that a user can point at.
 
 mod attempt;
@@ -28,16 +28,17 @@ mod bisection;
 mod cards;
 mod cause;
 mod chain;
-mod comparison;
 mod config;
 mod diagram;
 mod draw;
 mod episode;
 mod evidence;
 mod finding;
+mod ghost;
 mod measure;
 mod narration;
 mod nemesis;
+mod overview;
 mod pair;
 mod params;
 mod probe;
@@ -46,6 +47,7 @@ mod retries;
 mod ring;
 mod seed_search;
 mod summary;
+mod tag;
 mod target;
 mod traffic;
 mod violation;
@@ -66,21 +68,16 @@ pub static ENTRY: Entry = Entry {
         const "An invariant is a rule that must always hold. To keep it, a server acts only when \
                it has enough evidence."
     ),
-    hint: tr!(
-        const "Choose a mechanism, then click a replica in the selected run to crash or pause it. \
-               Faults apply to both runs."
-    ),
-    touch_hint: Some(tr!(
-        const "Choose a mechanism, then tap a replica in the selected run to crash or pause it. \
-               Faults apply to both runs."
-    )),
-    pictured: &["on"],
+    hint: tr!(const "Choose a mechanism, then click a replica to crash or pause it."),
+    touch_hint: Some(tr!(const "Choose a mechanism, then tap a replica to crash or pause it.")),
     examples: include!("examples.in"),
     subjects: &["guard"],
-    controls: &["guard", "on", "f", "lat", "loss", "crash"],
+    controls: &["on", "guard", "f", "lat", "loss", "crash"],
+    choices: 2,
     models: &["paxos", "register", "levels", "pbft"],
     views: VIEWS,
-    panes: comparison::PANES,
+    panes: overview::PANES,
+    retired_panes: overview::RETIRED_PANES,
     labels: summary::LABELS,
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
@@ -91,7 +88,7 @@ pub static ENTRY: Entry = Entry {
 };
 
 views! {
-    Comparison => View::new("comparison", tr!(const "Comparison")),
+    Comparison => View::new("comparison", tr!(const "Overview")),
     Cluster => cluster::VIEWS[0],
     Messages => cluster::VIEWS[1],
     Logs => View::new("logs", tr!(const "Logs")).about(tr!(

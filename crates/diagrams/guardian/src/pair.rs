@@ -7,41 +7,22 @@ use super::params::Params;
 use super::target::GuardianTarget;
 use figure::run::Run as _;
 use machine::Time;
-use scene::{Beat, Hit};
+use scene::Hit;
 use sim::Input;
 use std::cell::{RefCell, RefMut};
 use store_kit::cluster::{ClusterReport, ControlRun};
 
-/// Marks hit regions as belonging to the control run, which has tooltips but no menus. Its verdict,
-/// its title and the links of the chain keep their own targets.
+/// Marks hit regions as belonging to the control run, which has tooltips but no menus.
 pub fn retarget(hits: &mut [Hit]) {
-    use GuardianTarget::{Chain, InControlRun, Switch, VerdictWith, VerdictWithout};
     for hit in hits {
-        if !matches!(hit.target.decode(), Some(VerdictWith | VerdictWithout | Switch | Chain(_))) {
-            hit.target = InControlRun(std::mem::take(&mut hit.target)).into();
-        }
+        hit.target = GuardianTarget::InControlRun(std::mem::take(&mut hit.target)).into();
     }
-}
-
-/// Returns a beat that names the objects of the control run as if it were the main run.
-pub fn control_beat(beat: &Beat) -> Beat {
-    let [actors, key_messages] = [&beat.actors, &beat.key_messages].map(|targets| {
-        let inner = targets.iter().filter_map(|target| match target.decode()? {
-            GuardianTarget::InControlRun(inner) => Some(inner),
-            _ => None,
-        });
-        inner.collect()
-    });
-    Beat { actors, key_messages, growth: beat.growth }
 }
 
 /// The control run, with the evidence of both runs.
 pub struct Pair {
     /// The control run.
     pub control: ControlRun<Store>,
-    /// True once an episode, a picture or the auxiliary work has used the control run, which is
-    /// then narrated.
-    pub is_narrated: bool,
     /// The search for the step that the mechanism would have prevented in the run that lacks it.
     pub bisection: Bisection,
     main_params: Params,
@@ -78,7 +59,6 @@ impl Pair {
         };
         Self {
             control,
-            is_narrated: false,
             bisection: Bisection::default(),
             main_params: params.clone(),
             unguarded,
@@ -90,17 +70,14 @@ impl Pair {
     /// Advances the control run, and then the bisection. Returns true while work remains.
     pub fn work(&mut self, events: u32) -> bool {
         let (params, inputs) = &self.unguarded;
-        self.is_narrated = true;
         self.control.work(events) || self.bisection.work(params, inputs)
     }
 
-    /// Moves the control run to the playhead. The first picture also computes the later events,
+    /// Computes the control run up to the playhead. The first picture also computes the later events,
     /// because the outcome of an attempt decides whether the picture follows it.
-    pub fn seek(&mut self, now: Time) {
+    pub fn catch_up(&mut self, now: Time) {
         let is_first = !std::mem::replace(&mut self.is_drawn, true);
-        self.is_narrated = true;
         self.control.catch_up(if is_first { self.main_params.length } else { now });
-        self.control.seek(now);
     }
 
     /// Reads the attempts of both runs, as far as they are computed.

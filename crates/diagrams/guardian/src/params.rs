@@ -67,7 +67,7 @@ params! {
         /// The mechanism to test. The two runs differ only in whether it is enabled.
         "guard" guard: Choice(Guard) = Guard::Majority, label "mechanism under test";
         /// Enables the mechanism in the main run, which the result and the checks describe.
-        "on" on: Switch = false, label "guard the invariant";
+        "on" on: Switch = false, label "use the mechanism";
         /// Replicas of the store.
         "n" replicas: Count("replicas") = 5, in 3..=7, link 12, label "replicas";
         /// Number of Byzantine replicas: the first leader, then the last replicas. They propose two

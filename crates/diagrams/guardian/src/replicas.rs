@@ -1,23 +1,20 @@
-//! The cluster in a panel of the main picture: a ring of replicas between their clients.
-//!
-//! The *tag* beside a replica has its role, and the one fact about it that the mechanism concerns,
-//! such as its term, its token or the error of its clock.
+//! The cluster of the main picture: a ring of replicas between their clients.
 
-use super::comparison::Panel;
 use super::config::{StoreState, byzantine};
 use super::evidence::Act;
+use super::overview::MainRun;
 use super::params::Guard;
 use super::ring::Ring;
+use super::tag::{Tag, annotate, outward};
 use super::{traffic, violation};
 use diagram_kit::cast::{self, Fill, Side};
 use diagram_kit::network::{Actor, Body, ClientBody, Network, NodeBody};
-use diagram_kit::parts::label::{extent, is_free};
+use diagram_kit::parts::label::try_fit;
 use diagram_kit::parts::text::{attributes, replica};
-use diagram_kit::target::ClusterTarget;
 use figure::names::node::marked;
 use figure::{Verdict, VerdictStatus};
 use i18n::tr;
-use machine::{NodeId, NodeSet};
+use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Outcome, Value};
 use protocols::store::register::FORGED;
 use scene::metrics::text_width;
@@ -34,22 +31,10 @@ use store_kit::replica_row::status;
 
 const TEXT: TextStyle = TextStyle::new(13.0);
 
-/// A position at which a label may start, end or have its middle.
-type Place = (Point, Anchor);
-
-/// The tag of a replica.
-struct Tag {
-    /// The wordings, longest first.
-    wordings: [String; 6],
-    style: TextStyle,
-    /// The id of the replica's legend symbol.
-    symbol: &'static str,
-}
-
 /// The cluster of one run at the playhead.
 pub struct ClusterView<'a> {
     /// The run.
-    pub panel: &'a Panel<'a>,
+    pub main: &'a MainRun<'a>,
     /// The report on the run.
     pub report: &'a ClusterReport<'a>,
     /// The verdict on its invariant.
@@ -59,17 +44,26 @@ pub struct ClusterView<'a> {
 impl ClusterView<'_> {
     /// Draws the cluster, and returns the centres of the replicas.
     pub fn draw(&self, area: Rect, play: Playback<'_>, scene: &mut Scene) -> Vec<Point> {
-        let (snapshot, report) = (self.panel.monitor.snapshot(), self.report);
+        let (snapshot, report) = (self.main.monitor.snapshot(), self.report);
         let servers = snapshot.all_servers();
         let clients = NodeSet::first(snapshot.nodes.len()).minus(servers);
         let homes: Vec<_> = clients.iter().map(|id| report.home(id)).collect();
-        let ring = Ring::new(scene, area, servers.len(), &homes);
-        let losses = self.panel.episode.losses(report);
+        let mut ring = Ring::new(area, servers.len(), &homes);
+        // This mechanism matters when one client writes at two replicas.
+        if self.main.params.guard == Guard::CommitWait {
+            ring.raise_first_client();
+        }
+        let losses = self.main.episode.losses(report);
         let tags: Vec<Tag> = servers.iter().map(|id| self.tag(id)).collect();
-        let replicas = servers.iter().zip(&tags).map(|(id, tag)| {
-            let was_down = losses.iter().any(|it| (it.to, it.loss) == (id, Some(LossReason::Down)));
-            self.replica(&ring, id, tag, was_down)
-        });
+        let was_down =
+            |id| losses.iter().any(|it| (it.to, it.loss) == (id, Some(LossReason::Down)));
+        // The painter makes room for an author's name, and for the note "was down".
+        let has_names = !scene.names.is_empty();
+        let is_named_apart = |id| has_names || was_down(id);
+        let replicas = servers
+            .iter()
+            .zip(&tags)
+            .map(|(id, tag)| self.replica(&ring, id, tag, [was_down(id), is_named_apart(id)]));
         let pairs = servers.iter().flat_map(|b| (0..b.0).map(move |a| (NodeId(a), b)));
         let changes = report.record.connectivity_changes.iter().map(|it| it.at);
         let network = Network {
@@ -81,33 +75,70 @@ impl ClusterView<'_> {
                 .collect(),
             is_blocked: &|from, to| snapshot.blocked_links.is_blocked(from, to),
             changed_at: changes.filter(|at| *at <= report.now).max().unwrap_or_default(),
-            messages: traffic::transits(self.panel, &losses, play.beat),
-            token: &|id| traffic::token(self.panel, report, id),
+            messages: traffic::transits(self.main, &losses, play.beat),
+            token: &|id| traffic::token(self.main, report, id),
             names_partition: false,
             is_main_run: true,
             play,
         };
         network.draw(scene, &mut |scene| {
             for (id, tag) in servers.iter().zip(&tags) {
-                // A short tag beside the name is clearer than a long one among the links.
-                let (places, wordings) =
-                    (tag_places(&ring, id), tag.wordings.each_ref().map(String::as_str));
-                if annotate(&ring, &places[..2], &wordings, tag.style, scene).is_none() {
-                    annotate(&ring, &places, &wordings, tag.style, scene);
+                let is_actor = play.beat.actors.contains(&report.actor(id));
+                if is_named_apart(id) || !tag.draw_with_name(&ring, id, is_actor, scene) {
+                    tag.draw_apart(&ring, id, scene);
                 }
             }
             for (id, room) in clients.iter().zip(&ring.clients) {
-                let inward =
-                    room.center().offset(0.0, -outward(&ring, id).1 * (room.h / 2.0 + 6.0));
-                annotate(&ring, &[(inward, Anchor::Middle)], &[&self.stamp(id)], TEXT, scene);
+                self.annotate_client(&ring, id, *room, scene);
             }
+            self.annotate_link(&ring, scene);
         });
         ring.centers
     }
 
+    /// Adds a client's timestamp, and its outcome if that is larger than the painter's.
+    fn annotate_client(&self, ring: &Ring, id: NodeId, room: Rect, scene: &mut Scene) {
+        if ring.has_large_outcome(room) {
+            let (client, at) = (self.activity(id).1, room.center().offset(0.0, -33.0));
+            let style = TextStyle::new(17.0).bold().middle().color(client.color);
+            try_fit(
+                scene,
+                room.inset(0.0, -4.0),
+                at,
+                &client.activity.each_ref().map(String::as_str),
+                style,
+            );
+        }
+        let inward = room.center().offset(0.0, -outward(ring, id).1 * (room.h / 2.0 + 10.0));
+        annotate(ring, &[(inward, Anchor::Middle)], &[&self.stamp(id)], ring.text(), scene);
+    }
+
+    /// Writes the delay and the losses of the link between B and C beside it, in a cluster of three.
+    fn annotate_link(&self, ring: &Ring, scene: &mut Scene) {
+        let (now, blocked) = (self.report.now, &self.main.monitor.snapshot().blocked_links);
+        let &[_, b, c] = &ring.centers[..] else { return };
+        if !self.main.params.is_manual() || blocked.is_blocked(NodeId(1), NodeId(2)) {
+            return;
+        }
+        let ended = self.report.record.messages.sent_during(Time::ZERO, now).iter().filter(|it| {
+            matches!((it.from.0, it.to.0), (1, 2) | (2, 1)) && it.ended.is_some_and(|at| at <= now)
+        });
+        let delay = ended.clone().find_map(|it| Some(duration((it.arrival()? - it.sent).as_us())));
+        let lost = ended.clone().filter(|it| it.loss == Some(LossReason::Random)).count();
+        let losses = (lost > 0).then(|| tr!("{lost} of {sent} lost", sent = ended.count()));
+        let middle = b.lerp(c, 0.5);
+        let places = [
+            (middle.offset(-7.0, 0.0), Anchor::End),
+            (middle.offset(7.0, -ring.radius / 2.0), Anchor::Start),
+        ];
+        for (text, place) in [delay, losses].into_iter().zip(places) {
+            annotate(ring, &[place], &[&text.unwrap_or_default()], TEXT.muted(), scene);
+        }
+    }
+
     /// Returns two wordings of the fact about a replica that the mechanism concerns.
     fn fact(&self, id: NodeId) -> Option<[String; 2]> {
-        let Panel { params, monitor, run, attempt, .. } = *self.panel;
+        let MainRun { params, monitor, run, attempt, .. } = *self.main;
         let same = |text: String| [text.clone(), text];
         Some(match (params.guard, cluster::server(run.playhead(), id)?) {
             (Guard::CommitWait, _) => {
@@ -168,13 +199,13 @@ impl ClusterView<'_> {
 
     /// Returns true if this deleted value has come back.
     fn is_revived(&self, value: Value) -> bool {
-        self.panel.revived == Some(value)
+        self.main.revived == Some(value)
     }
 
     /// Returns the role of a leader, which tells it apart from a leader of another term.
     fn leader_title(&self, id: NodeId) -> &'static str {
-        let nodes = &self.panel.monitor.snapshot().nodes;
-        let term = |id: NodeId| match cluster::server(self.panel.run.playhead(), id)? {
+        let nodes = &self.main.monitor.snapshot().nodes;
+        let term = |id: NodeId| match cluster::server(self.main.run.playhead(), id)? {
             StoreState::Raft(state) if nodes[id.index()].server.role == Role::Leader => {
                 Some(state.term())
             }
@@ -191,7 +222,7 @@ impl ClusterView<'_> {
     }
 
     fn tag(&self, id: NodeId) -> Tag {
-        let Panel { params, monitor, run, attempt, .. } = *self.panel;
+        let MainRun { params, monitor, run, attempt, .. } = *self.main;
         let server = &monitor.snapshot().nodes[id.index()].server;
         let is_byzantine = byzantine(params).contains(id);
         let (role, symbol) = match server.role {
@@ -218,15 +249,14 @@ impl ClusterView<'_> {
         };
         let is_red =
             is_byzantine || is_wrong_leader || is_dissenter || self.is_revived(server.value);
-        let style = if is_red { TEXT.color(Color::Red) } else { TEXT };
         let fault = if is_wrong_leader && !violation::is_split(self.verdict) { &*fact } else { "" };
         let wordings = [&*tag, fault, &with_role(&brief), &brief, role, short_role];
-        Tag { wordings: wordings.map(str::to_owned), style, symbol }
+        Tag { wordings: wordings.map(str::to_owned), is_red, symbol }
     }
 
     /// Returns the last value in a replica's log that it does not know to be committed.
     fn uncommitted(&self, id: NodeId) -> Option<Value> {
-        let StoreState::Raft(state) = cluster::server(self.panel.run.playhead(), id)? else {
+        let StoreState::Raft(state) = cluster::server(self.main.run.playhead(), id)? else {
             return None;
         };
         let writes = (state.commit_index() + 1..=state.last_index())
@@ -234,16 +264,16 @@ impl ClusterView<'_> {
         writes.rev().find(|write| write.key == SHOWN_KEY).map(|write| write.value)
     }
 
-    /// Returns a replica's value. Its fill depends only on the replicas of its own run.
+    /// Returns a replica's value.
     fn value(&self, id: NodeId) -> cast::Value {
-        let Panel { params, monitor, .. } = *self.panel;
+        let MainRun { params, monitor, .. } = *self.main;
         let server = &monitor.snapshot().nodes[id.index()].server;
         let is_newest = newest_value(self.report.operations(), self.report.now)
             == Some(server.value)
-            && !self.panel.is_old(server.value);
+            && !self.main.is_old(server.value);
         let fill = if is_newest { Fill::Solid } else { Fill::Hollow };
         if params.guard == Guard::Pbft {
-            let mut decisions = self.panel.attempts.begun(self.report.now);
+            let mut decisions = self.main.attempts.begun(self.report.now);
             let own = decisions.find(|it| it.actor == id && it.taken_at().is_some());
             return cast::Value::new(own.map_or_default(|it| it.result.to_string()), Fill::Hollow);
         }
@@ -255,8 +285,14 @@ impl ClusterView<'_> {
         }
     }
 
-    fn replica(&self, ring: &Ring, id: NodeId, tag: &Tag, was_down: bool) -> Actor {
-        let Panel { params, monitor, run, .. } = *self.panel;
+    fn replica(
+        &self,
+        ring: &Ring,
+        id: NodeId,
+        tag: &Tag,
+        [was_down, is_named]: [bool; 2],
+    ) -> Actor {
+        let MainRun { params, monitor, run, .. } = *self.main;
         let (server, mut value) = (&monitor.snapshot().nodes[id.index()].server, self.value(id));
         if text_width(&value.text, TEXT.font) > 2.0 * ring.radius + 4.0 {
             value.text.clear();
@@ -264,7 +300,7 @@ impl ClusterView<'_> {
         let body = Body::Node(NodeBody {
             at: ring.centers[id.index()],
             radius: ring.radius,
-            captions: vec![id.to_string()],
+            captions: Vec::from_iter(is_named.then(|| id.to_string())),
             side: if outward(ring, id).1 < 0.0 { Side::Above } else { Side::Below },
             value,
             status: status(run, id, byzantine(params)),
@@ -293,14 +329,14 @@ impl ClusterView<'_> {
     fn activity(&self, id: NodeId) -> (Option<&ClientOperation>, ClientBox) {
         let (operations, now) = (self.report.operations(), self.report.now);
         let latest =
-            latest_operation(operations, id, now).filter(|it| self.panel.episode.follows(it, now));
+            latest_operation(operations, id, now).filter(|it| self.main.episode.follows(it, now));
         let mut client = ClientBox::new(if latest.is_some() { operations } else { &[] }, id, now);
         if let Some(read) = latest
             && let Some(Outcome::Read(value, _)) = read.ended_by(now)
         {
             if self.is_victim(read) {
                 client.color = Color::Red;
-            } else if read.is_old_read() || self.panel.is_old(value) {
+            } else if read.is_old_read() || self.main.is_old(value) {
                 client.color = Color::Ink;
             }
         }
@@ -310,7 +346,7 @@ impl ClusterView<'_> {
     /// Returns the timestamp of a client's latest write, or an empty text.
     fn stamp(&self, id: NodeId) -> String {
         let stamp =
-            self.activity(id).0.and_then(|it| self.panel.attempts.stamp(it.id, self.report.now));
+            self.activity(id).0.and_then(|it| self.main.attempts.stamp(it.id, self.report.now));
         stamp.map_or_default(|it| tr!("stamp {stamp}", stamp = it.as_us() / 1000))
     }
 
@@ -319,59 +355,17 @@ impl ClusterView<'_> {
         let (name, (request, client)) = (self.report.name(id), self.activity(id));
         let server = request.map_or(self.report.home(id), |it| self.report.receiver(it));
         let label = attributes(&[&client.label(&name, server), &self.stamp(id)]);
+        let room = ring.clients[id.index() - ring.centers.len()];
         let body = Body::Client(ClientBody {
-            room: ring.clients[id.index() - ring.centers.len()],
-            captions: vec![name.clone(), process_name(self.panel.run, id)],
-            outcome: client.activity.to_vec(),
+            room,
+            captions: vec![name.clone(), process_name(self.main.run, id)],
+            outcome: if ring.has_large_outcome(room) {
+                Vec::new()
+            } else {
+                client.activity.to_vec()
+            },
             color: client.color,
         });
         Actor { id, target: self.report.actor(id), name, label, symbol: "client", body }
     }
-}
-
-/// Returns the horizontal and the vertical direction from the ring's middle to a process, as signs.
-fn outward(ring: &Ring, id: NodeId) -> (f32, f32) {
-    let (at, middle) = (ring.body(id).center(), ring.area.center());
-    ((at.x - middle.x - 1.0).signum(), (at.y - middle.y - 1.0).signum())
-}
-
-/// Returns the places for a replica's tag, best first: beside its name, or else around its circle.
-fn tag_places(ring: &Ring, id: NodeId) -> [Place; 8] {
-    let (at, (x, y), radius) = (ring.centers[id.index()], outward(ring, id), ring.radius);
-    let beside =
-        |dx: f32, dy: f32| (at.offset(dx, dy), if dx < 0.0 { Anchor::End } else { Anchor::Start });
-    let (row, rim) = (y * (radius + 13.5), radius + 4.0);
-    [
-        beside(x * 10.0, row),
-        beside(-x * 10.0, row),
-        beside(-x * rim, y * 8.0),
-        beside(x * rim, y * 8.0),
-        beside(x * (rim + 12.0), y * 8.0),
-        beside(x * 4.0, -y * (rim + 4.0)),
-        beside(-x * rim, -y * 8.0),
-        (at.offset(0.0, -y * (rim + 4.0)), Anchor::Middle),
-    ]
-}
-
-/// Draws the first wording that has room at one of `places`, and returns its rectangle.
-fn annotate(
-    ring: &Ring,
-    places: &[Place],
-    wordings: &[&str],
-    style: TextStyle,
-    scene: &mut Scene,
-) -> Option<Rect> {
-    for text in wordings.iter().filter(|text| !text.is_empty()) {
-        for &(at, anchor) in places {
-            let rect = extent(at, text, style.anchor(anchor));
-            let is_cut = scene.hits.iter().any(|hit| {
-                hit.target.decode() == Some(ClusterTarget::Partition) && hit.rect.overlaps(rect)
-            });
-            if ring.has_room(rect) && !is_cut && is_free(scene, rect) {
-                scene.text_middle(at, *text, style.anchor(anchor));
-                return Some(rect);
-            }
-        }
-    }
-    None
 }

@@ -1,12 +1,14 @@
 //! The layout of one run: a ring of replicas between two columns of clients.
 //!
-//! The ring starts at the bottom left and runs clockwise.
+//! The ring starts at the left and runs clockwise.
 
-use diagram_kit::cast::{Client, fills_page};
+use diagram_kit::cast::Client;
 use machine::{NodeId, NodeSet};
-use scene::{Point, Rect, Scene};
+use scene::{Point, Rect, TextStyle};
 
-const NAME_HEIGHT: f32 = 21.0;
+const NAME_HEIGHT: f32 = 26.0;
+/// The smallest width and height of a layout with larger text.
+const LARGE_SIZE_MIN: (f32, f32) = (700.0, 250.0);
 
 /// The positions of a run's processes.
 pub struct Ring {
@@ -18,6 +20,8 @@ pub struct Ring {
     pub radius: f32,
     /// The area of each client.
     pub clients: Vec<Rect>,
+    /// True if the layout has room for larger text.
+    is_large: bool,
 }
 
 /// Returns the positions of `count` replicas in the unit square.
@@ -28,7 +32,7 @@ fn corners(count: usize) -> Vec<(f32, f32)> {
         (0.5 - 0.5 * sin, 0.5 + 0.5 * cos)
     };
     match count {
-        3 => vec![(0.0, 1.0), (0.5, 0.0), (1.0, 1.0)],
+        3 => vec![(0.0, 0.5), (1.0, 0.0), (1.0, 1.0)],
         4 => vec![(0.0, 1.0), (0.0, 0.0), (1.0, 0.0), (1.0, 1.0)],
         5 => vec![(0.0, 1.0), (0.0, 0.0), (0.64, 0.0), (1.0, 0.4), (0.64, 1.0)],
         _ => (0..count).map(on_circle).collect(),
@@ -37,18 +41,24 @@ fn corners(count: usize) -> Vec<(f32, f32)> {
 
 impl Ring {
     /// Places `count` replicas, and a client beside each of the replicas `homes`.
-    pub fn new(scene: &Scene, area: Rect, count: usize, homes: &[NodeId]) -> Self {
+    pub fn new(area: Rect, count: usize, homes: &[NodeId]) -> Self {
         let mut corners = corners(count);
-        let radius = (area.h * 0.1).min(area.w * 0.058).min(28.0);
+        let is_large = area.w >= LARGE_SIZE_MIN.0 && area.h >= LARGE_SIZE_MIN.1;
+        // Three replicas above each other leave room for a zigzag between them.
+        let radius = (area.h * 0.112).min(((area.h - 68.0) / 6.0).max(13.0));
+        let radius = radius.min(area.w * 0.058).min(36.0);
         let radius = (radius * (5.5 / count as f32).min(1.0)).max(1.0);
-        let width = (area.w * 0.24).min(if fills_page(scene) { 98.0 } else { 80.0 });
+        let width = (area.w * 0.24).min(if is_large { 150.0 } else { 80.0 });
         let margin = area.w * if homes.is_empty() { 0.25 } else { 0.32 };
         let mut frame = area.inset(margin, radius + NAME_HEIGHT);
-        let is_right =
-            |home: NodeId| if count == 5 { home.0 >= 2 } else { 2 * home.index() >= count };
+        let is_right = |home: NodeId| home.index() >= count / 2;
         let on_right: Vec<_> = homes.iter().filter(|home| is_right(**home)).collect();
         // The tip of five replicas fits above or below a single client.
-        if count == 5 && !homes.is_empty() && matches!(on_right[..], [] | [NodeId(2 | 4)]) {
+        if count == 5
+            && is_large
+            && !homes.is_empty()
+            && matches!(on_right[..], [] | [NodeId(2 | 4)])
+        {
             frame.w *= 1.45;
             let y = if homes.contains(&NodeId(2)) { 0.7 } else { 0.33 };
             corners[3] = (1.0, y);
@@ -70,7 +80,28 @@ impl Ring {
                 (clients[client], top) = (Rect::new(x, y, width, height), y + height);
             }
         }
-        Self { area, centers, radius, clients }
+        Self { area, centers, radius, clients, is_large }
+    }
+
+    /// Moves the first client to the top, if it is alone beside the first of three replicas, so that
+    /// its link to the second replica passes no other.
+    pub fn raise_first_client(&mut self) {
+        if let ([_, top, _], [first, others @ ..]) = (&self.centers[..], &mut self.clients[..])
+            && first.x < top.x
+            && others.iter().all(|it| it.x > top.x)
+        {
+            first.y = (top.y - first.h / 2.0).max(self.area.y + 4.0);
+        }
+    }
+
+    /// Returns the style of a label.
+    pub fn text(&self) -> TextStyle {
+        TextStyle::new(if self.is_large { 15.0 } else { 13.0 })
+    }
+
+    /// Returns true if a client in `room` has its outcome in large text.
+    pub fn has_large_outcome(&self, room: Rect) -> bool {
+        self.is_large && room.h >= Client::HEIGHT
     }
 
     /// Returns the rectangle of a process's symbol.

@@ -4,7 +4,6 @@
 use super::attempt::{AttemptView, draw_tinted};
 use super::cards::{ACTION, EVIDENCE, INVARIANT, MECHANISM, THREAT};
 use super::chain;
-use super::evidence::Ending;
 use super::target::GuardianTarget;
 use super::violation::Wording;
 use diagram_kit::summary::{
@@ -24,7 +23,7 @@ pub const LABELS: &[Label] = &[
     Label { id: "invariant", text: tr!(const "Invariant") },
     Label { id: "invariant-text", text: tr!(const "No read misses a confirmed write") },
     Label { id: "mechanism", text: tr!(const "Mechanism") },
-    Label { id: "mechanism-text", text: tr!(const "Wait until a majority agrees") },
+    Label { id: "mechanism-text", text: tr!(const "Wait for a majority") },
     Label { id: "evidence", text: tr!(const "Evidence") },
     Label { id: "evidence-text", text: tr!(const "The servers that have agreed") },
     Label { id: "action", text: tr!(const "Action") },
@@ -79,8 +78,7 @@ pub fn draw([threat, invariant]: [Wording; 2], view: &AttemptView<'_>, scene: &m
         Rect { h: cells.h - 5.0, ..cells }.columns([Share(1.0); 2], 10.0)
     });
     draw_cases(view, evidence, action, scene);
-    let is_taken = view.attempt.is_ok_and(|it| it.ending(view.now) == Some(Ending::Taken));
-    for (cell, is_open) in action.into_iter().zip([true, is_taken]) {
+    for (cell, is_open) in action.into_iter().zip([true, view.is_taken()]) {
         let [tail, tip] = [rows[3].bottom(), rows[4].y].map(|y| Point::new(cell.center().x, y));
         if is_open {
             draw_arrow(scene, tail, tip);
@@ -100,7 +98,7 @@ fn draw_cases(view: &AttemptView<'_>, evidence: [Rect; 2], action: [Rect; 2], sc
     draw_label(scene, name, (&CERTIFICATE, &[]), text.label.anchor(Anchor::Start));
     view.draw_complete(complete, scene);
     mark_this_run(scene, Point::new(mark.x + mark_width / 2.0, mark.center().y));
-    view.draw_evidence(own, scene);
+    view.draw_evidence(own, Anchor::Start, scene);
     draw_tinted(scene, action[0], Color::Cyan, Color::Cyan);
     scene.fit_text(action[0], &[tr!("Authorized")], TEXT.bold().middle());
     let sentence = view.draw_action(action[1], scene);

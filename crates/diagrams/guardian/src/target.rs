@@ -13,13 +13,13 @@ targets! {
         VerdictWithout = "said:without",
         /// The card of one of the five links, by index.
         Chain(usize) = "chain",
-        /// The title of the control run, which turns the mechanism on or off.
+        /// The ghost of the control run, which turns the mechanism on or off.
         Switch = "switch",
         /// The evidence that a server has collected.
         Evidence = "evidence",
         /// The action that the server takes or withholds.
         Action = "action",
-        /// A target in the picture of the control run.
+        /// A target of the control run, in the view "Both runs".
         InControlRun(Target) = "twin",
     }
 }

@@ -1,7 +1,6 @@
 //! The messages of one run that its picture shows.
 
-use super::comparison::Panel;
-use super::params::Guard;
+use super::overview::MainRun;
 use diagram_kit::cast::{Fill, Value};
 use diagram_kit::network::{Role, Transit};
 use figure::RunTarget;
@@ -13,9 +12,9 @@ use store_kit::cluster::{ClusterReport, LoggedMessage, Purpose};
 const TOKENS_MAX: usize = 3;
 
 /// Returns the token of a message.
-pub fn token(panel: &Panel<'_>, report: &ClusterReport<'_>, id: u32) -> Value {
+pub fn token(main: &MainRun<'_>, report: &ClusterReport<'_>, id: u32) -> Value {
     let log = &report.record.messages;
-    let Some(message) = log.get(id) else { return panel.monitor.message_token(panel.run, id) };
+    let Some(message) = log.get(id) else { return main.monitor.message_token(main.run, id) };
     let is_check = message.purpose == Purpose::Heartbeat
         && log.cause_of(message).is_some_and(|cause| cause.purpose == Purpose::Query);
     let purpose = match message.purpose {
@@ -25,7 +24,7 @@ pub fn token(panel: &Panel<'_>, report: &ClusterReport<'_>, id: u32) -> Value {
         other => other,
     };
     let mut token = report.token(&LoggedMessage { purpose, ..*message });
-    if purpose.value().is_some_and(|value| panel.is_old(value)) {
+    if purpose.value().is_some_and(|value| main.is_old(value)) {
         token.fill = Fill::Hollow;
     }
     token
@@ -33,19 +32,19 @@ pub fn token(panel: &Panel<'_>, report: &ClusterReport<'_>, id: u32) -> Value {
 
 /// Returns the recent messages, and the `losses` of the episode's requests. In a script, only the
 /// caption's messages have tokens.
-pub fn transits(panel: &Panel<'_>, losses: &[&LoggedMessage], beat: &Beat) -> Vec<Transit> {
-    let snapshot = panel.monitor.snapshot();
+pub fn transits(main: &MainRun<'_>, losses: &[&LoggedMessage], beat: &Beat) -> Vec<Transit> {
+    let snapshot = main.monitor.snapshot();
     let mut transits = snapshot.transits(&|it, kind| {
         if snapshot.is_routine(kind, it.ends, it.sent) { Role::Routine } else { Role::Watched }
     });
     transits.retain(|it| {
         let is_key = beat.is_key(RunTarget::Message(it.id));
-        (is_key || it.role == Role::Watched && !panel.is_still)
+        (is_key || it.role == Role::Watched && !main.is_still)
             && it.ends.0 != it.ends.1
             && losses.iter().all(|loss| loss.id != it.id)
     });
     machine::sort_by_key(&mut transits, |it| it.id);
-    let is_steady = !panel.params.is_manual() && panel.params.guard != Guard::Pbft;
+    let is_steady = !main.params.is_scripted();
     let is_held = |id| snapshot.in_flight.iter().any(|it| it.id == id && it.is_held);
     for (index, it) in transits.iter_mut().filter(|it| it.ended > snapshot.at).enumerate() {
         let has_token = (is_steady || is_held(it.id)) && index < TOKENS_MAX;

@@ -1,7 +1,7 @@
 //! Plain words for the invariant that a run has violated, and for the violation itself.
 //!
 //! A run without a mechanism can violate another invariant than the one that its example shows. The
-//! card, the panels and the narration then all name the violated one.
+//! card, the result and the narration then all name the violated one.
 
 use super::chain;
 use super::finding::invariant_verdict;
@@ -72,8 +72,6 @@ fn violated_invariant(
         _ if verdict.status != VerdictStatus::Violated => return None,
         id if id == ELECTION_SAFETY.id => usual_invariant(Guard::Vote),
         id if id == LEADER_COMPLETENESS.id => usual_invariant(Guard::OwnTerm),
-        // This mechanism's invariant covers both its conflicting commits and the later stale read.
-        id if id == STATE_MACHINE_SAFETY.id && guard == Guard::Majority => usual_invariant(guard),
         id if id == STATE_MACHINE_SAFETY.id => [
             tr!(const "Servers agree on committed entries"),
             tr!(const "No two servers commit different entries at one position of the log."),
@@ -90,26 +88,51 @@ fn violated_invariant(
 
 /// Returns the label of a violation, such as "two leaders in a term".
 pub fn describe(verdict: &Verdict, report: &ClusterReport<'_>) -> &'static str {
+    wordings(verdict, report)[0]
+}
+
+/// Returns the plain title of a violation, such as "A read missed a write".
+pub fn title(verdict: &Verdict, report: &ClusterReport<'_>) -> &'static str {
+    wordings(verdict, report)[1]
+}
+
+fn wordings(verdict: &Verdict, report: &ClusterReport<'_>) -> [&'static str; 2] {
     let since = verdict.since.unwrap_or(report.now);
     let answered = || report.operations().iter().filter(move |it| it.answered_by(since));
     match verdict.id {
         "linearizable" if answered().any(|it| report.is_forged(it)) => {
-            tr!("a client read a forged value")
+            [tr!("a client read a forged value"), tr!("A read got a forged value")]
         }
         "linearizable" if answered().any(|it| it.stale.is_some()) => {
-            tr!("a client read a stale value")
+            [tr!("a client read a stale value"), tr!("A read missed a write")]
         }
-        "linearizable" => tr!("a read returned a wrong value"),
-        id if id == ELECTION_SAFETY.id => tr!("two leaders in a term"),
-        id if id == LEADER_COMPLETENESS.id => tr!("a leader lacked a committed entry"),
-        id if is_about_equal_logs(id) => tr!("log entries conflicted"),
-        id if id == CAUSAL_ORDER.id => tr!("an effect appeared before its cause"),
-        id if id == TIMESTAMP_ORDER.id => tr!("the later write got the lower timestamp"),
-        id if id == LASTING_DELETIONS.id => tr!("a deleted value came back"),
-        id if id == NOTHING_FORGED.id => tr!("a replica accepted a forged value"),
-        "agreement" => tr!("honest replicas decided differently"),
+        "linearizable" => [tr!("a read returned a wrong value"), tr!("A read got a wrong value")],
+        id if id == ELECTION_SAFETY.id => {
+            [tr!("two leaders in a term"), tr!("One term had two leaders")]
+        }
+        id if id == LEADER_COMPLETENESS.id => {
+            [tr!("a leader lacked a committed entry"), tr!("A leader lacked an entry")]
+        }
+        id if is_about_equal_logs(id) => {
+            [tr!("log entries conflicted"), tr!("The servers' logs conflict")]
+        }
+        id if id == CAUSAL_ORDER.id => {
+            [tr!("an effect appeared before its cause"), tr!("An effect had no cause yet")]
+        }
+        id if id == TIMESTAMP_ORDER.id => {
+            [tr!("the later write got the lower timestamp"), tr!("A later write looks older")]
+        }
+        id if id == LASTING_DELETIONS.id => {
+            [tr!("a deleted value came back"), tr!("A deleted value came back")]
+        }
+        id if id == NOTHING_FORGED.id => {
+            [tr!("a replica accepted a forged value"), tr!("A forgery was accepted")]
+        }
+        "agreement" => {
+            [tr!("honest replicas decided differently"), tr!("Honest replicas disagree")]
+        }
         // Only the register's other invariant remains.
-        _ => tr!("an answer was not stored on a quorum"),
+        _ => [tr!("an answer was not stored on a quorum"), tr!("An answer was not stored")],
     }
 }
 

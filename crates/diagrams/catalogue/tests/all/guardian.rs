@@ -1,7 +1,11 @@
 //! The verdicts and metrics of the `guardian` diagram for known links.
 
+mod picture;
+
+pub use self::picture::ghost;
+
 use crate::agreeing_texts::picture;
-use crate::first_screen::{SIZES, draw};
+use crate::first_screen::draw;
 use crate::helpers::{
     achieved, amount, finish, labels, measured, opening, run, subject_example, violated,
 };
@@ -11,7 +15,7 @@ use figure::Figure;
 use machine::Time;
 use params::Kind;
 use sampling::scaled;
-use scene::{Color, Item, Style, Target};
+use scene::{Item, Target};
 
 fn mechanisms() -> impl Iterator<Item = &'static str> {
     let Kind::Choice(mechanisms) = ENTRY.specs[0].kind else { panic!("the mechanism comes first") };
@@ -138,7 +142,10 @@ fn the_card_names_the_invariant_that_the_run_has_violated() {
     let texts = picture(&mut figure, "comparison");
     assert!(texts.contains("One leader per") && !texts.contains("No read misses"), "{texts}");
     // This counterexample needs no fault, and its election tests both runs.
-    assert!(!texts.contains("partition") && texts.contains("Invariant holds"), "{texts}");
+    assert!(!texts.contains("partition"), "{texts}");
+    figure.set_param("on", "on").expect("a switch");
+    finish(&mut figure);
+    assert_eq!(figure.report().headline.title, "Invariant holds so far");
 }
 
 #[test]
@@ -154,88 +161,7 @@ fn only_the_main_run_has_marks_on_the_playback_bar() {
 fn a_rejected_token_tests_fencing() {
     let mut figure = run(&(example_link("fencing") + "&on=on"));
     assert_eq!(figure.report().headline.tone, figure::Tone::Holds);
-    assert!(picture(&mut figure, "comparison").contains("holds, but a request failed"));
-}
-
-#[test]
-fn a_replica_changes_its_fill_only_when_a_message_reaches_it() {
-    let mut figure = opening("guardian");
-    let outline = Style::stroke(Color::Blue, 1.5);
-    // The write reaches A at 802 ms and B at 822 ms. Only the run without majorities commits it.
-    for (ms, pale_and_solid) in
-        [(801, [0, 0]), (810, [2, 0]), (830, [4, 0]), (843, [3, 1]), (1944, [2, 2])]
-    {
-        figure.seek(Time::ms(ms));
-        let items = draw(&mut figure, 0, SIZES[0]).items;
-        let count = |fill| {
-            items.iter().filter(|it| matches!(it, Item::Rect { style, rect, .. } if *style == outline.filled(fill) && rect.h > 26.0)).count()
-        };
-        assert_eq!([Color::Day, Color::Blue].map(count), pale_and_solid, "{ms} ms");
-    }
-}
-
-#[test]
-fn the_story_tells_its_two_leaders_apart() {
-    let mut figure = opening("guardian");
-    let expected = "A does not know that the other side has elected E. Client 1 writes x = 2.";
-    assert_eq!(figure.narration().cues[0].text, expected);
-    let hits = draw(&mut figure, 0, SIZES[0]).hits;
-    for label in ["Replica A, old leader", "Replica E, new leader"] {
-        assert!(hits.iter().any(|hit| hit.label.starts_with(label)), "{label}");
-    }
-}
-
-#[test]
-fn conflicting_logs_are_a_violation_before_any_read_shows_them() {
-    let (mut figure, commit) = (opening("guardian"), Time::ms(842));
-    for cue in figure.narration().cues {
-        figure.seek(cue.at);
-        let is_reported = figure.report().headline.title == "Invariant violated";
-        let texts = picture(&mut figure, "comparison");
-        assert!(texts.contains("Invariant: No read misses a confirmed write"), "{texts}");
-        let is_drawn = texts.contains("violated");
-        assert_eq!([is_reported, is_drawn], [cue.at >= commit; 2], "{}", cue.text);
-        assert_eq!(cue.text.ends_with("disagree on a committed entry."), cue.at == commit);
-    }
-}
-
-#[test]
-fn an_action_that_is_taken_anyway_leaves_a_slot_empty() {
-    let hits = draw(&mut opening("guardian"), 0, SIZES[0]).hits;
-    for target in ["evidence", "twin:evidence"] {
-        let slots = hits.iter().filter(|it| it.target.as_str() == target && !it.symbol.is_empty());
-        let symbols: Vec<_> = slots.map(|it| it.symbol).collect();
-        assert_eq!(symbols, ["evidence", "evidence", "missing"], "{target}");
-    }
-}
-
-#[test]
-fn a_blocked_write_keeps_its_evidence_at_every_latency() {
-    for latency in ["1ms", "21ms", "200ms"] {
-        let mut figure = opening("guardian");
-        crate::controls::apply(&mut figure, &("lat", latency.to_owned()));
-        let evidence = "2 of 3 required servers";
-        let expected =
-            [evidence, "taken anyway. A confirms x = 2", evidence, "blocked. x = 2 not confirmed"];
-        assert_eq!(attempts(&mut figure), expected.join(" | "), "{latency}");
-    }
-}
-
-#[test]
-fn both_runs_and_their_messages_are_drawn_at_every_size_before_any_auxiliary_work() {
-    let mut figure = run(&example_link("fencing"));
-    figure.seek(Time::ms(2010));
-    for size in SIZES {
-        let tabs = crate::first_screen::draw_tabs(&mut figure, 0, size);
-        for prefix in ["m:", "twin:m:"] {
-            let hits = tabs.iter().flat_map(|scene| &scene.hits);
-            let mut messages = hits.filter(|it| it.target.as_str().starts_with(prefix));
-            assert!(
-                messages.any(|it| figure.beat(false).key_messages.contains(&it.target)),
-                "{prefix} at {size:?}"
-            );
-        }
-    }
+    assert!(picture(&mut figure, "comparison").contains("refused"));
 }
 
 #[test]
@@ -254,14 +180,24 @@ fn a_slider_that_violates_another_invariant_names_a_cause() {
     }
 }
 
-/// Returns the evidence and the action of the run without the mechanism, then of the run with it.
-fn attempts(figure: &mut Figure) -> String {
+/// Returns the evidence and the action that the chain shows.
+fn attempt(figure: &mut Figure) -> String {
     let hits = draw(figure, 0, (902.0, 460.0)).hits;
     let label = |target: &str| {
-        let hit = hits.iter().rfind(|hit| hit.target.as_str() == target).expect(target);
+        let hit = hits.iter().find(|hit| hit.target.as_str() == target).expect(target);
         hit.label.split_once(": ").expect("a title").1.replace(['\u{2063}', '\u{2064}'], "")
     };
-    ["evidence", "action", "twin:evidence", "twin:action"].map(label).join(" | ")
+    ["evidence", "action"].map(label).join(" | ")
+}
+
+/// Returns the attempt of a link without the mechanism, and then with it.
+fn attempts_at(link: &str, ms: u64) -> String {
+    let shown = ["off", "on"].map(|on| {
+        let mut figure = run(&format!("{link}&on={on}"));
+        figure.seek(Time::ms(ms));
+        attempt(&mut figure)
+    });
+    shown.join(" | ")
 }
 
 #[test]
@@ -280,33 +216,25 @@ fn too_little_evidence_blocks_the_action_only_with_the_mechanism() {
         ("masking", "Only E reports 999999 | taken anyway", "authorized. B returns x = 1"),
         ("pbft", "2 of 3 votes | taken anyway", "3 votes | authorized"),
         ("causes", "x is missing | taken anyway. C stores y = 2", "x is missing | waiting"),
-        (
-            "commit-wait",
-            "182 may still be in the future | taken anyway",
-            "182 is certainly in the past | authorized",
-        ),
+        ("commit-wait", "182 may be in the future | taken anyway", "182 has passed | authorized"),
         ("tombstones", "No record of the deletion | taken anyway", "is older | blocked"),
-        ("up-to-date", "A has a newer log | taken anyway", "A refuses its vote | blocked"),
+        (
+            "up-to-date",
+            "A voted despite its newer log | taken anyway",
+            "A refuses its vote | blocked",
+        ),
         ("membership", "taken anyway. C will remove A", "blocked. C cannot"),
     ] {
         let example = lessons::of(ENTRY.id).examples.iter().find(|it| it.id == id).expect(id);
-        let mut figure = run(&example.link);
-        figure.seek(example.at);
-        let shown = attempts(&mut figure);
+        let shown = attempts_at(&example.link, example.at.as_us() / 1_000);
         let (_, with) = shown.split_once(unfounded).unwrap_or_else(|| panic!("{id}: {shown}"));
         assert!(with.contains(guarded), "{id}: {shown}");
     }
 }
 
-/// The script of the page's start, without its read.
+/// A script in which two of five servers confirm a write.
 const SPLIT: &str = "guardian?v=1&homes=A.E&et=auto&pace=manual&values=ordered&jitter=0%&\
                      timeout=200ms&tries=5&ev=tA@0.02,ic1-1@0.45,pAB@0.65,tE@0.66,ic1-1@0.8";
-
-fn attempts_at(link: &str, ms: u64) -> String {
-    let mut figure = run(link);
-    figure.seek(Time::ms(ms));
-    attempts(&mut figure)
-}
 
 #[test]
 fn a_write_that_no_server_has_stored_has_no_copies() {
@@ -351,27 +279,27 @@ fn diverged_replicas_have_not_caught_up_and_the_reason_names_the_election() {
 }
 
 #[test]
-fn the_invited_read_has_the_last_sentence_and_each_read_names_its_client() {
+fn with_the_mechanism_the_write_has_an_unknown_outcome() {
     let invited = &lessons::of(ENTRY.id).invitation.as_ref().expect("an invitation").does;
-    let cues = run(&format!("{SPLIT},ic2-0@1.9,{invited}")).narration().cues;
+    let cues = run(&format!("guardian?{invited}")).narration().cues;
     let texts: Vec<_> = cues.iter().map(|it| it.text.replace('\u{a0}', " ")).collect();
-    let expected = [
-        "Client 2 gets x = 1 in both runs. Without the mechanism, it is stale.",
-        "Client 1 asks A for x.",
-        "Without the mechanism, Client 1 gets x = 2. With it, the read is refused.",
-    ];
-    assert!(texts.ends_with(&expected.map(str::to_owned)), "{texts:?}");
+    for expected in [
+        "A stores x = 2, but needs a majority before it may confirm.",
+        "Client 1 gets no answer, so the outcome of its write is unknown.",
+    ] {
+        assert!(texts.iter().any(|it| it == expected), "{texts:?}");
+    }
 }
 
 #[test]
 fn the_summary_sets_the_runs_evidence_beside_a_complete_certificate() {
-    for (on, action) in [("off", "Acts anyway"), ("on", "Blocked")] {
+    for (on, action) in [("off", "Acts anyway"), ("on", "Outcome unknown")] {
         let mut figure = opening("guardian");
         figure.adjust("on", on);
         figure.set_panes("summary").expect("a summary");
         let scene = draw(&mut figure, 0, (700.0, 400.0));
         let slots = scene.hits.iter().map(|it| it.symbol).filter(|it| !it.is_empty());
-        assert_eq!(slots.collect::<Vec<_>>(), ["evidence", "evidence", "missing"]);
+        assert_eq!(slots.collect::<Vec<_>>(), ["evidence", "missing"]);
         let has = |word: &str| {
             scene.items.iter().any(|it| matches!(it, Item::Text { text, .. } if text == word))
         };
@@ -381,21 +309,21 @@ fn the_summary_sets_the_runs_evidence_beside_a_complete_certificate() {
 
 #[test]
 fn a_restarted_server_shows_its_vote_only_if_it_was_on_disk() {
-    let mut figure = run(&example_link("vote"));
-    figure.seek(Time::ms(1120));
-    let hits = draw(&mut figure, 0, (902.0, 460.0)).hits;
-    for (target, vote) in [("n:C", "no vote"), ("twin:n:C", "voted for A")] {
-        let hit = hits.iter().find(|it| it.target.as_str() == target).expect(target);
+    for (on, vote) in [("off", "no vote"), ("on", "voted for A")] {
+        let mut figure = run(&format!("{}&on={on}", example_link("vote")));
+        figure.seek(Time::ms(1120));
+        let hits = draw(&mut figure, 0, (902.0, 460.0)).hits;
+        let hit = hits.iter().find(|it| it.target.as_str() == "n:C").expect("the voter");
         assert!(hit.label.contains(vote), "{}", hit.label);
     }
 }
 
 #[test]
 fn evidence_arrives_during_the_run() {
-    let mut figure = run(&example_link("majority"));
-    for (ms, expected) in [(630, "1 of 3 required servers | waiting"), (700, "3 servers | auth")] {
-        figure.seek(Time::ms(ms));
-        let shown = attempts(&mut figure);
+    for (ms, expected) in
+        [(630, "1 of 3 required servers | waiting"), (700, "3 of 3 required servers | auth")]
+    {
+        let shown = attempts_at(&example_link("majority"), ms);
         assert!(shown.contains(expected), "{ms} ms: {shown}");
     }
 }
@@ -403,10 +331,11 @@ fn evidence_arrives_during_the_run() {
 #[test]
 fn a_run_with_the_mechanism_never_acts_on_too_little_evidence() {
     for mechanism in mechanisms() {
-        let mut figure = run(&format!("guardian?guard={mechanism}&keys=2&loss=5%&crash=30&len=2s"));
+        let mut figure =
+            run(&format!("guardian?on=on&guard={mechanism}&keys=2&loss=5%&crash=30&len=2s"));
         for ms in (0..2_000).step_by(50) {
             figure.seek(Time::ms(ms));
-            let shown = attempts(&mut figure);
+            let shown = attempt(&mut figure);
             let action = shown.rsplit(" | ").next().expect("an action");
             assert!(!action.contains("anyway"), "{mechanism} at {ms} ms: {shown}");
         }
@@ -440,14 +369,9 @@ fn a_replica_catches_up_on_updates_that_depend_on_each_other() {
 #[test]
 fn each_link_of_the_chain_labels_its_object() {
     let mut figure = opening("guardian");
-    figure.set_panes("").expect("the default panes");
     let texts = crate::first_screen::main_texts(&mut figure);
-    // Each of the ten replicas also shows its value.
-    let values = texts.iter().filter(|it| ["1", "2"].contains(&it.as_str())).count();
-    assert!(values == 10 && texts.len() - values <= 40, "{}: {texts:?}", texts.len());
-    for (label, count) in [("Invariant:", 1), ("Threat:", 1), ("Mechanism:", 1), ("Evidence", 2)] {
-        let copies = texts.iter().filter(|it| it.replace('\u{a0}', " ").starts_with(label));
-        assert_eq!(copies.count(), count, "{label}: {texts:?}");
+    for label in ["Threat", "Invariant", "Mechanism", "Evidence", "Action"] {
+        assert_eq!(texts.iter().filter(|it| *it == label).count(), 1, "{label}: {texts:?}");
     }
     // Authors highlight the five links of the chain.
     let hits = draw(&mut figure, 0, (902.0, 460.0)).hits;
@@ -458,11 +382,11 @@ fn each_link_of_the_chain_labels_its_object() {
 
 #[test]
 fn the_guarded_read_returns_the_right_value_when_the_example_opens() {
-    for (id, wrong, right) in [("masking", "forged", "got 1"), ("commit-wait", "stale", "got 2")] {
+    for (id, wrong, right) in [("masking", "forged", "x = 1"), ("commit-wait", "stale", "x = 2")] {
         let mut figure = subject_example(&ENTRY, "guard", id);
         let shown = picture(&mut figure, "comparison");
         assert!(shown.lines().any(|it| it.ends_with(wrong)), "{shown}");
-        assert!(shown.lines().any(|it| it == right), "{shown}");
+        assert_eq!(ghost(&mut figure), Some(format!("If switched on: Client 2 gets {right}")));
     }
 }
 
@@ -477,10 +401,11 @@ fn no_view_calls_a_forged_read_stale() {
 
 #[test]
 fn a_queued_write_is_narrated_in_each_run_at_its_own_time() {
-    let cues = measured(&example_link("commit-wait")).narration().cues;
-    let writes = cues.iter().filter(|it| it.text.replace('\u{a0}', " ").ends_with("writes x = 2."));
-    let runs: Vec<_> = writes.filter_map(|it| Some((it.text.split_once(' ')?.0, it.at))).collect();
-    assert_eq!(runs, [("Without", Time::ms(140)), ("With", Time::us(184_001))]);
+    for (on, at) in [("off", Time::ms(140)), ("on", Time::us(184_001))] {
+        let cues = run(&format!("{}&on={on}", example_link("commit-wait"))).narration().cues;
+        let write = cues.iter().find(|it| it.text.replace('\u{a0}', " ").contains("writes x = 2."));
+        assert_eq!(write.map(|it| it.at), Some(at));
+    }
 }
 
 #[test]
@@ -489,5 +414,5 @@ fn fencing_promises_nothing_about_a_lease_that_has_only_expired() {
                 ev=xB@0.1,xC@0.1,zA@0.8,ic1-1@2.5,aA@2.8,ic1-0@3.2";
     let mut figure = measured(link);
     assert_eq!(figure.report().headline.tone, figure::Tone::Holds);
-    assert!(picture(&mut figure, "comparison").contains("A superseded lease has no effect"));
+    assert!(picture(&mut figure, "comparison").contains("A superseded lease"));
 }

@@ -1,11 +1,10 @@
-//! The causes that `guardian` states, in its main run and in its control run.
+//! The causes that `guardian` states.
 
 use crate::cause_claims::{Claim, check_causes};
 use crate::cluster_causes::confirms;
 use crate::cluster_replay::{Past, ends, fact, has_word, is_at, says};
-use crate::helpers::assert_none;
 use crate::lessons;
-use crate::random_runs::{bounded_run, example_links, random_link};
+use crate::random_runs::bounded_run;
 use catalogue::guardian::ENTRY;
 use figure::TraceKind::{Arrived, Crash, Restart, Resume, Sent};
 use figure::{Cue, Fact, Figure, TraceEvent};
@@ -278,25 +277,6 @@ fn example(id: &str, on: bool) -> String {
     format!("{}&on={}", example.link, if on { "on" } else { "off" })
 }
 
-/// Computes the main run and the control run, which drawing the picture computes.
-fn both_runs(link: &str) -> Figure {
-    let mut figure = bounded_run(&ENTRY, link);
-    crate::first_screen::draw(&mut figure, 0, (902.0, 460.0));
-    figure
-}
-
-/// Checks a cause of the control run against that run's own trace.
-fn of_control(claim: &Claim<'_>) -> Option<bool> {
-    claim.cause.field("run")?;
-    let other = if claim.figure.param_value("on")? == "on" { "off" } else { "on" };
-    let link = crate::paired_runs::control_link(claim.figure, &[("on", other)]);
-    let (mut figure, mut trace) = (bounded_run(&ENTRY, &link), Vec::new());
-    figure.trace(&mut |event| trace.push(event.clone()));
-    figure.seek(claim.at);
-    let claim = Claim { figure: &figure, trace: &trace, ..*claim };
-    Some(confirms(&claim).or_else(|| own(&claim)) == Some(true))
-}
-
 fn kinds(causes: &[Fact]) -> String {
     causes.iter().map(|cause| cause.kind.id()).collect::<Vec<_>>().join(" ")
 }
@@ -334,42 +314,7 @@ fn the_trace_confirms_every_cause() {
         "early-confirmation",
         "votes-slow",
     ];
-    check_causes(ENTRY.id, &extra, &kinds, &[of_control, confirms, own]);
-}
-
-#[test]
-#[ignore = "slow: cargo xtask test"]
-fn the_control_runs_trace_confirms_its_causes() {
-    let random = (0..sampling::scaled(600)).map(|seed| random_link(&ENTRY, seed));
-    let (mut problems, mut checked) = (Vec::new(), BTreeSet::new());
-    for link in example_links(&ENTRY).into_iter().chain(random) {
-        let separator = if link.contains('?') { '&' } else { '?' };
-        let links = ["off", "on"].map(|on| format!("{link}{separator}on={on}"));
-        for (link, other) in links.iter().zip(["on", "off"]) {
-            let main = both_runs(link);
-            let control =
-                bounded_run(&ENTRY, &crate::paired_runs::control_link(&main, &[("on", other)]));
-            let figures = [main, control];
-            let traces = figures.each_ref().map(|figure| {
-                let mut trace = Vec::new();
-                figure.trace(&mut |event| trace.push(event.clone()));
-                trace
-            });
-            for Cue { at, text, basis, .. } in figures[0].narration().cues {
-                for cause in &basis.causes {
-                    let is_control = cause.field("run") == Some("control");
-                    let run = usize::from(is_control);
-                    let claim = Claim { figure: &figures[run], trace: &traces[run], at, cause };
-                    checked.extend(is_control.then_some(cause.kind.id()));
-                    if confirms(&claim).or_else(|| own(&claim)) != Some(true) {
-                        problems.push(format!("{link} at {at} s: {cause}: {text}"));
-                    }
-                }
-            }
-        }
-    }
-    assert_none(&problems);
-    assert!(checked.contains("no-leader") && checked.contains("double-vote"), "{checked:?}");
+    check_causes(ENTRY.id, &extra, &kinds, &[confirms, own]);
 }
 
 #[test]
@@ -395,13 +340,9 @@ fn each_example_names_the_action_that_its_mechanism_prevents() {
     ] {
         let reason = bounded_run(&ENTRY, &example(id, false)).reason().expect(id);
         assert_eq!(reason.basis.causes.last().map(|it| it.kind.id()), Some(expected), "{id}");
-        // The narration gives the same cause, whichever run is the main one.
-        for on in [false, true] {
-            let cues = both_runs(&example(id, on)).narration().cues;
-            let cause =
-                cues.iter().flat_map(|it| &it.basis.causes).find(|it| it.kind.id() == expected);
-            assert_eq!(cause.map(|it| it.field("run").is_some()), Some(on), "{id}: {cues:?}");
-        }
+        let cues = bounded_run(&ENTRY, &example(id, false)).narration().cues;
+        let mut causes = cues.iter().flat_map(|it| &it.basis.causes);
+        assert!(causes.any(|it| it.kind.id() == expected), "{id}: {cues:?}");
     }
 }
 
@@ -418,8 +359,7 @@ fn the_last_response_of_an_example_has_its_recorded_cause() {
         let cues = bounded_run(&ENTRY, &example(id, on)).narration().cues;
         let is_response =
             |it: &&Cue| it.kind.id().contains("read") || it.kind.id().contains("request");
-        let is_main = |it: &&Cue| it.actors.iter().any(|actor| actor.as_str().starts_with("n:"));
-        let cue = cues.iter().filter(is_main).rfind(is_response).expect(id);
+        let cue = cues.iter().rfind(is_response).expect(id);
         assert_eq!((cue.kind.id(), &*kinds(&cue.basis.causes)), (kind, causes), "{id}");
     }
 }
@@ -436,18 +376,15 @@ fn a_run_with_too_many_byzantine_replicas_does_not_blame_the_quorums() {
 
 #[test]
 fn split_brain_has_this_narration() {
-    let cues = both_runs(&example("majority", false)).narration().cues;
+    let cues = bounded_run(&ENTRY, &example("majority", false)).narration().cues;
     let texts: Vec<_> = cues.iter().map(|cue| &cue.text).collect();
     let expected = [
         "A partition separates A and B from C, D and E.",
-        "Without the mechanism: A is elected by a minority.",
+        "A is elected by a minority.",
         "Client 1 writes x = 2.",
         "Without the mechanism, A confirms with only 2 of 5 copies.",
-        "The write is confirmed only without the mechanism. With it: A had no majority to elect a \
-         leader.",
         "Client 2 asks C for x.",
-        "Without the mechanism: Client 2 gets the old value x = 1. x = 2 was committed with only \
-         2 of 5 copies.",
+        "Client 2 gets the old value x = 1. x = 2 was committed with only 2 of 5 copies.",
     ];
     assert_eq!(texts, expected);
 }

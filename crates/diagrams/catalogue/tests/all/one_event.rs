@@ -52,25 +52,21 @@ fn texts(scene: &Scene) -> impl Iterator<Item = String> {
     })
 }
 
-/// Returns the description of the main run's action, or with `twin:` that of the other run's.
-fn action(scene: &Scene, prefix: &str) -> String {
-    let hit = scene.hits.iter().rfind(|hit| hit.target.as_str() == format!("{prefix}action"));
-    plain(&hit.expect("an action").label)
+/// Returns the description of the action in the chain of `guardian`.
+fn action(scene: &Scene) -> String {
+    plain(&scene.hits.iter().rfind(|hit| hit.target.as_str() == "action").expect("an action").label)
 }
 
-/// Compares each action of `guardian` with its clients' boxes, with the history and with the caption.
+/// Compares the action of `guardian` with its clients' boxes, with the history and with the caption.
 fn guardian_contradiction(figure: &Figure, scene: &Scene) -> Option<String> {
-    for prefix in ["", "twin:"] {
-        let action = action(scene, prefix);
-        let Some(unconfirmed) = action.strip_suffix(" not confirmed") else { continue };
+    let (action, history) = (action(scene), figure.history());
+    if let Some(unconfirmed) = action.strip_suffix(" not confirmed") {
         let write = format!("wrote {}", unconfirmed.split_once(" = ")?.1);
-        let mut boxes =
-            scene.hits.iter().filter(|it| it.target.as_str().starts_with(&format!("{prefix}n:c")));
+        let mut boxes = scene.hits.iter().filter(|it| it.target.as_str().starts_with("n:c"));
         if boxes.any(|it| plain(&it.label).contains(&write)) {
             return Some(format!("{action}, but {write}"));
         }
     }
-    let (action, history) = (action(scene, ""), figure.history());
     let reads = |kind| history.iter().filter(|it| (it.f, it.kind) == (Access::Read, kind)).count();
     if action.ends_with("returns no value")
         && reads(HistoryEventKind::Invoke) == reads(HistoryEventKind::Ok)
@@ -86,9 +82,12 @@ fn guardian_contradiction(figure: &Figure, scene: &Scene) -> Option<String> {
 fn a_late_retry_does_not_replace_the_attempt_that_answered() {
     let mut figure = adjusted(crate::helpers::former_start("guardian"), "lat", "200ms");
     let scene = draw(&mut figure, 0, (902.0, 460.0));
-    assert_eq!(action(&scene, ""), "Action: taken anyway. B confirms x = 2");
-    assert_eq!(action(&scene, "twin:"), "Action: blocked. x = 2 not confirmed");
-    let evidence = scene.hits.iter().rfind(|hit| hit.target.as_str() == "evidence");
+    assert_eq!(action(&scene), "Action: taken anyway. B confirms x = 2");
+    assert_eq!(
+        crate::guardian::ghost(&mut figure).as_deref(),
+        Some("If switched on: x = 2 not confirmed")
+    );
+    let evidence = scene.hits.iter().find(|hit| hit.target.as_str() == "evidence");
     assert_eq!(evidence.expect("evidence").label, "Evidence: 2 of 3 required servers");
 }
 
@@ -98,7 +97,12 @@ fn the_action_of_guardian_agrees_with_the_clients_and_the_caption() {
     let examples = lessons::of("guardian").examples.iter().enumerate();
     let problems = examples.flat_map(|(index, example)| {
         let step = if index == 0 { 1 } else { 4 };
-        sweep(example, (&["lat", "loss", "crash"], step), guardian_contradiction)
+        sweep(example, (&["lat", "loss", "crash"], step), |figure, scene| {
+            let mut guarded = run(&format!("{}&on=on", figure.link(false)));
+            guarded.seek(figure.now());
+            let other = draw(&mut guarded, 0, (902.0, 460.0));
+            guardian_contradiction(figure, scene).or(guardian_contradiction(&guarded, &other))
+        })
     });
     assert_none(&problems.collect::<Vec<_>>());
 }

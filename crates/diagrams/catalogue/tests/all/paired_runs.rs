@@ -49,16 +49,21 @@ fn label(hits: &[Hit], target: &str) -> String {
 
 #[test]
 fn both_runs_have_the_same_crashed_replicas() {
-    for link in [&*format!("{SPLIT_BRAIN}&crash=60"), "guardian?on=on&crash=120"] {
+    // Without clients, the view "Both runs" has a lane for each replica.
+    for link in [
+        "guardian?example=none&guard=pbft&crash=60",
+        "guardian?example=none&guard=pbft&on=on&crash=120",
+    ] {
         let (mut figure, mut faults) = (run(link), 0);
         for ms in (0..3_000).step_by(100) {
-            let hits = hits(&mut figure, "comparison", ms);
-            let marked = hits.iter().filter(|hit| hit.symbol == "crashed");
-            // The second panel is beside the first.
-            let columns: Vec<_> = marked.map(|hit| hit.rect.center().x as i32 % 451).collect();
-            let (upper, lower) = columns.split_at(columns.len() / 2);
-            assert_eq!(upper, lower, "{link} at {ms} ms");
-            faults += upper.len();
+            let hits = hits(&mut figure, "twin", ms);
+            let crashes = |is_control: bool| {
+                let marked = hits.iter().filter(|hit| hit.symbol == "crashed");
+                let own = marked.filter(|it| it.target.as_str().starts_with("twin:") == is_control);
+                Vec::from_iter(own.map(|hit| &hit.label))
+            };
+            assert_eq!(crashes(false), crashes(true), "{link} at {ms} ms");
+            faults += crashes(false).len();
         }
         assert!(faults > 0, "{link}");
     }
@@ -75,11 +80,17 @@ fn both_stores_face_the_partition_of_the_leader() {
 
 #[test]
 fn a_dropped_request_is_dropped_in_both_runs() {
-    let mut figure = run(&SPLIT_BRAIN.replace(",ic2", ",d443@1.601,ic2"));
-    let hits = hits(&mut figure, "comparison", 1_800);
-    for client in ["n:c1", "twin:n:c1"] {
-        assert!(label(&hits, client).contains("writing"), "{}", label(&hits, client));
-    }
+    let latest_requests = |link: &str| {
+        let hits = hits(&mut run(link), "twin", 1_800);
+        ["o:", "twin:o:"].map(|prefix| {
+            let hit = hits.iter().rfind(|it| it.target.as_str().starts_with(prefix));
+            hit.expect(prefix).label.clone()
+        })
+    };
+    let [main, control] = latest_requests(SPLIT_BRAIN);
+    assert_ne!(main, control);
+    let [main, control] = latest_requests(&SPLIT_BRAIN.replace(",ic2", ",d443@1.601,ic2"));
+    assert_eq!(main, control);
 }
 
 #[test]

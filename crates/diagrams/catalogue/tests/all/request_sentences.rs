@@ -1,4 +1,4 @@
-//! In `evidence`, `modes` and `guardian`, a sentence about a request follows from the trace.
+//! In `evidence` and `modes`, a sentence about a request follows from the trace.
 
 use crate::cluster_replay::{Past, ends, is_at, says};
 use crate::helpers::run;
@@ -167,16 +167,4 @@ fn a_lost_answer_of_unknown_outcome_is_no_refusal() {
     let cues = figure.narration().cues;
     assert!(cues.iter().any(|it| it.text.contains("too few replies")));
     assert!(cues.iter().all(|it| !it.text.contains("refusal")));
-}
-
-#[test]
-fn guardian_claims_the_same_faults_only_if_both_runs_lose_the_same_messages() {
-    for settings in ["loss=0%", "crash=45", "loss=5%", "loss=20%", "loss=43%"] {
-        let mut figure = run(&link("guardian", settings));
-        let has_loss = trace(&mut figure).iter().any(is_random_loss);
-        let narration = figure.narration();
-        let first = narration.preparation.iter().chain(&narration.cues).next().expect("a cue");
-        assert!(first.text.starts_with("Two runs"), "{}", first.text);
-        assert_eq!(first.text.contains("the same faults"), !has_loss, "{settings}");
-    }
 }

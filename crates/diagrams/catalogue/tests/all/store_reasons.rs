@@ -126,11 +126,7 @@ fn the_run_without_majorities_is_not_blocked_for_lacking_one() {
     figure.adjust("lat", "200ms");
     while figure.work(10_000) {}
     let texts = picture(&mut figure, "comparison");
-    let (without, _) = texts.split_once("With majority").expect("two panels");
-    assert!(
-        without.contains("A knows no leader") && !without.contains("of 3 required"),
-        "{without}"
-    );
+    assert!(texts.contains("A knows no leader") && !texts.contains("needs 3 of"), "{texts}");
 }
 
 #[test]

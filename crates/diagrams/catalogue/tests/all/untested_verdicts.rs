@@ -214,8 +214,8 @@ fn pictures_draw_no_tick_for_an_untested_check() {
     let result = |hit: &scene::Hit| hit.target.to_string().starts_with("said:");
     let link = example_link("guardian", "vote") + "&on=on";
     assert_eq!(drawn_ticks(&mut run_at(&link, 0), result), 0);
-    // The main picture and the client history each mark the run with the mechanism.
-    assert_eq!(drawn_ticks(&mut run(&link), result), 2);
+    // Only the view "Both runs" has verdicts.
+    assert_eq!(drawn_ticks(&mut run(&link), result), 1);
 }
 
 #[test]

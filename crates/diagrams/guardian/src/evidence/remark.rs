@@ -84,7 +84,7 @@ impl Remark {
             Self::NoLeader(id) => tr!("{name} knows no leader", name = marked(id)),
             Self::RefusesVote(id) => tr!("{name} refuses its vote", name = marked(id)),
             Self::VotesTwice(id) => tr!("{name} forgot, and votes twice", name = marked(id)),
-            Self::NewerLog(id) => tr!("{name} has a newer log", name = marked(id)),
+            Self::NewerLog(id) => tr!("{name} voted despite its newer log", name = marked(id)),
             Self::VotesInMemory => plain(tr!("The votes are not on disk")),
             Self::OnlyOldEntry(id) => tr!("{name} has only the old entry", name = marked(id)),
             Self::EntryInMemory(id) => tr!("{name} has it only in memory", name = marked(id)),

@@ -153,7 +153,7 @@ impl<'a> Request<'a> {
             }
             _ => false,
         });
-        let is_blocked = outcome == Outcome::Refused || is_cut_off;
+        let is_blocked = outcome == Outcome::Refused || is_cut_off && is_read(self.operation.op);
         let ending = if is_blocked { Ending::Blocked } else { Ending::Unanswered };
         let refusal =
             failure.and_then(|it| Some((it.at, it.node, remark(it.node, it.circumstance)?)));
@@ -170,8 +170,12 @@ impl<'a> Request<'a> {
 
     fn read(&mut self, node: NodeId, entry: Entry) {
         match entry {
+            // A deposed leader refuses its reads, but the next leader may still commit its writes.
+            Entry::NoQuorum | Entry::Evidence(Evidence::Resigned) => {
+                let is_refused = is_read(self.operation.op);
+                self.end(node, if is_refused { Ending::Blocked } else { Ending::Unanswered });
+            }
             Entry::Evidence(evidence) => self.read_evidence(node, evidence),
-            Entry::NoQuorum => _ = self.end(node, Ending::Blocked),
             Entry::Crashed => _ = self.end(node, Ending::Unanswered),
             Entry::Admin(_) => {}
         }
@@ -180,9 +184,6 @@ impl<'a> Request<'a> {
     fn read_evidence(&mut self, node: NodeId, evidence: Evidence) {
         let (own, now) = (self.operation.id, self.attempts.now);
         match evidence {
-            // A deposed leader refuses its reads, but the next leader may still commit its writes.
-            Evidence::Resigned if is_read(self.operation.op) => _ = self.end(node, Ending::Blocked),
-            Evidence::Resigned => _ = self.end(node, Ending::Unanswered),
             Evidence::Answered(id, outcome) if id == own => {
                 if let (Some(attempt), Outcome::Read(value, _)) =
                     (self.end(node, Ending::Taken), outcome)

@@ -4,14 +4,14 @@ use super::NarratedRun;
 use crate::evidence::{Act, Attempt};
 use crate::finding::invariant_verdict;
 use crate::params::Guard;
-use crate::violation;
-use figure::{Cue, CueKind, KeyMessage, sentences};
+use figure::{Cue, CueKind, KeyMessage};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::Op;
 use sim::LossReason;
 use store_kit::cluster::text::assignment;
 use store_kit::cluster::{ClientOperation, EventKind, LoggedMessage, Purpose, StoreEvent};
+use store_kit::request_cues;
 
 impl<'a> NarratedRun<'a> {
     /// Returns the key messages among `messages`. One that waits for a paused server does not move.
@@ -23,9 +23,9 @@ impl<'a> NarratedRun<'a> {
         messages.iter().filter(|it| !has_waited(it)).filter_map(|it| it.key_message()).collect()
     }
 
-    /// Adds a request's actors and messages to its cue. Unless the cue `is_detailed`, only the
+    /// Returns the cue of a request, with its actors and messages. Unless the cue `is_detailed`, only the
     /// client's own messages get time.
-    pub(super) fn perform(&self, cue: Cue, request: &ClientOperation, is_detailed: bool) -> Cue {
+    pub(super) fn request(&self, request: &ClientOperation, is_detailed: bool) -> Cue {
         let (report, client) = (self.report, request.id.client);
         let mut messages = report.request_messages(request);
         if request.answered_by(Time::MAX) {
@@ -39,7 +39,7 @@ impl<'a> NarratedRun<'a> {
         }
         messages.retain(|it| is_detailed || it.from == client || it.to == client);
         let actors = [client, report.receiver(request)].map(|id| report.actor(id));
-        self.adopt(cue.about(actors).showing(self.keys(&messages)))
+        request_cues::request(report, request).about(actors).showing(self.keys(&messages))
     }
 
     /// Returns the messages that have brought an attempt its evidence, or its update.
@@ -60,7 +60,7 @@ impl<'a> NarratedRun<'a> {
     }
 
     /// Returns the cue in which a server collects the evidence for an action that no client awaits.
-    fn collection(&self, attempt: &Attempt) -> Option<Cue> {
+    pub(super) fn collection(&self, attempt: &Attempt) -> Option<Cue> {
         let (name, log) = (self.report.name(attempt.actor), &self.report.record.messages);
         let (text, hops) = match attempt.act {
             Act::Lead(term) => (tr!("{name} asks for votes to lead term {term}."), 2),
@@ -91,45 +91,29 @@ impl<'a> NarratedRun<'a> {
         Cue::new(kind, at, text).about([self.report.actor(actor)])
     }
 
-    /// Returns the cues in which a server collects the evidence for this run's decisive attempt.
-    pub(super) fn evidence_cues(&self) -> Vec<Cue> {
-        let Some(attempt) = self.decisive else { return Vec::new() };
-        let Act::Answer(Op::Write(key, value)) = attempt.act else {
-            return Vec::from_iter(self.collection(attempt));
-        };
-        if !self.script.starts_split || attempt.entry.is_none() {
-            return Vec::new();
-        }
-        let (name, value) = (self.report.name(attempt.actor), assignment(key, value));
-        let text = tr!("{name} stores {value}, and sends it to the others.");
-        let mut cues = vec![self.cue(CueKind::Gathering, attempt.began, text, attempt.actor)];
-        if let [reply] = self.arrivals(attempt)[..]
-            && self.report.side_of(attempt.actor, reply.sent).len() == 2
-        {
-            let text = tr!("Only {name} replies.", name = self.report.name(reply.from));
-            let cue = self.cue(CueKind::Delivery, reply.sent, text, reply.from);
-            cues.push(cue.showing(self.keys(&[reply])));
-        }
-        cues
+    /// Returns the cue in which a leader begins to wait for a majority that never stores its write.
+    pub(super) fn wait_cue(&self) -> Option<Cue> {
+        let attempt = self.withheld_write()?;
+        let Act::Answer(Op::Write(key, value)) = attempt.act else { return None };
+        let text = tr!(
+            "{name} stores {value}, but needs a majority before it may confirm.",
+            name = self.report.name(attempt.actor),
+            value = assignment(key, value),
+        );
+        Some(self.cue(CueKind::Gathering, attempt.began, text, attempt.actor))
     }
 
-    /// Returns the cue in which a leader has its leadership confirmed for the first read of an
-    /// episode.
-    pub(super) fn leader_check(&self) -> Option<Cue> {
-        let read = self.report.operations().iter().find(|it| matches!(it.op, Op::Read(_)))?;
-        let messages = self.report.request_messages(read);
-        let check = messages.iter().find(|it| it.purpose == Purpose::Heartbeat)?;
-        let text = tr!(
-            "{name} checks that it still leads, and then answers.",
-            name = self.report.name(check.from)
-        );
-        read.answered_by(Time::MAX)
-            .then(|| self.cue(CueKind::Gathering, check.sent, text, check.from))
+    /// Returns the decisive attempt, if a leader has stored its write but never gets a majority.
+    pub(super) fn withheld_write(&self) -> Option<&'a Attempt> {
+        let is_guarded = self.params.on && self.params.guard == Guard::Majority;
+        self.decisive.filter(|it| is_guarded && it.entry.is_some() && it.lacks_evidence(Time::MAX))
     }
 
     /// Returns the cue for the decisive action on too little evidence, unless it is the violation.
-    pub(super) fn action_cue(&self, guard: Guard, violated: Option<Time>) -> Option<Cue> {
-        let attempt = self.decisive.filter(|it| it.is_risky() && !self.on)?;
+    pub(super) fn action_cue(&self) -> Option<Cue> {
+        let attempt = self.decisive.filter(|it| it.is_risky() && !self.params.on)?;
+        let guard = self.params.guard;
+        let violated = invariant_verdict(guard, self.report).since;
         let at = attempt.taken_at().filter(|at| Some(*at) != violated)?;
         let name = self.report.name(attempt.actor);
         let text = match attempt.act {
@@ -140,28 +124,19 @@ impl<'a> NarratedRun<'a> {
             ),
             _ => tr!("Without the mechanism, {name} acts on too little evidence."),
         };
-        // The logs can conflict long before a read shows it.
-        let mut report = *self.report;
-        report.now = at;
-        let verdict = invariant_verdict(guard, &report);
-        let has_conflict = verdict.since == Some(at) && violation::is_in_logs(&verdict);
-        let conflict = tr!("Servers now disagree on a committed entry.");
-        let text = if has_conflict { sentences(&text, conflict) } else { text };
         let cue = self.cue(CueKind::Threat, at, text, attempt.actor);
-        Some(self.adopt(cue.named(tr!("unsafe action"))))
+        Some(cue.named(tr!("unsafe action")))
     }
 
-    /// Returns the terms and the ids of the servers that act as leaders at `at`, in order of election.
-    pub(super) fn leaders(&self, at: Time) -> Vec<(u32, NodeId)> {
+    /// Returns the servers that act as leaders at `at`, in order of election.
+    pub(super) fn leaders(&self, at: Time) -> Vec<NodeId> {
         let mut leaders = Vec::new();
         for event in self.report.record.events_until(at) {
             match event.kind {
-                EventKind::Noted(StoreEvent::BecameLeader(term)) => {
-                    leaders.push((term, event.node));
-                }
+                EventKind::Noted(StoreEvent::BecameLeader(_)) => leaders.push(event.node),
                 EventKind::Noted(StoreEvent::SteppedDown | StoreEvent::Deposed(..))
                 | EventKind::Crashed => {
-                    leaders.retain(|(_, id)| *id != event.node);
+                    leaders.retain(|id| *id != event.node);
                 }
                 _ => {}
             }

@@ -17,9 +17,9 @@ const TRIGGERS: [&str; 10] =
 /// The beginnings of the sentences that name one of `guardian`'s two runs, with its value of `on`.
 const RUN_NAMES: [(&str, &str); 4] = [
     ("With the mechanism", "on"),
-    ("With it", "on"),
+    ("If switched on", "on"),
     ("Without the mechanism", "off"),
-    ("Without it", "off"),
+    ("If switched off", "off"),
 ];
 
 /// The index of each rule that a sentence matches, with the texts of its holes.
@@ -55,11 +55,7 @@ impl Shown {
 
     /// Returns the run that a passage is about at first, or `None` if no link has that run's trace.
     fn run_of(&self, passage: &Passage) -> Option<&Run> {
-        let has_title = |title| passage.sentences.iter().any(|it| it.starts_with(title));
         match (self.figure.entry().id, passage.place) {
-            ("guardian", Place::Pane(_)) => {
-                Some(self.run_with(if has_title("Without ") { "off" } else { "on" }))
-            }
             // These show trials, small examples, the runs of other stores or levels, or no run.
             ("evidence-cost" | "layers", _)
             | ("pacelc", Place::Pane(_))
