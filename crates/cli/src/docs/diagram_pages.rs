@@ -130,8 +130,10 @@ fn panes(entry: &Entry) -> String {
         return out;
     }
     out.push_str("\n| Pane | Contents | Shown by default |\n|---|---|---|\n");
-    for Pane { id, about, is_default, when, default_when, default_unless, .. } in *panes {
+    for Pane { id, about, is_default, when, unless, default_when, default_unless, .. } in *panes {
         let condition = when.map_or_default(|(key, value)| format!(" It needs `{key}={value}`."));
+        let exception = unless.map(|(key, value)| format!(" It is absent with `{key}={value}`."));
+        let condition = exception.unwrap_or(condition);
         let default = match default_when {
             Some((key, value)) => format!("with `{key}={value}`"),
             None if !default_unless.is_empty() => {

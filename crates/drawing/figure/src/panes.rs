@@ -37,6 +37,8 @@ pub struct Pane {
     pub has_tab: bool,
     /// A parameter and the value that it must have for the pane to exist.
     pub when: Option<(&'static str, &'static str)>,
+    /// A parameter and a value with which the pane does not exist.
+    pub unless: Option<(&'static str, &'static str)>,
     /// A parameter and the value that it must have for the pane to be shown by default. A picture
     /// without any default pane is drawn whole.
     pub default_when: Option<(&'static str, &'static str)>,
@@ -72,6 +74,7 @@ impl Pane {
             is_default: true,
             has_tab: true,
             when,
+            unless: None,
             default_when,
             default_unless: &[],
         }

@@ -67,8 +67,8 @@ impl Figure {
             |(id, value): (&str, &str)| self.params.text(id).is_some_and(|it| it == value);
         let is_set = |key| self.param_value(key).is_some_and(|value| !value.is_empty());
         let is_replaced = self.entry.replaces_panes.is_some_and(is_set);
-        let panes =
-            self.entry.panes.iter().filter(|it| !is_replaced && it.when.is_none_or(applies));
+        let exists = |it: &&Pane| it.when.is_none_or(applies) && !it.unless.is_some_and(applies);
+        let panes = self.entry.panes.iter().filter(|it| !is_replaced && exists(it));
         let is_default = |pane: &Pane| {
             let is_exception = pane.default_unless.iter().any(|it| it.iter().copied().all(applies));
             pane.is_default && pane.default_when.is_none_or(applies) && !is_exception
