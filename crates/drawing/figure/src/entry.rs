@@ -41,6 +41,8 @@ pub struct Entry {
     pub purpose: &'static str,
     /// The parameters.
     pub specs: &'static [Spec],
+    /// Copies of some `specs` whose sliders end earlier. Each is used while its own conditions apply.
+    pub short_sliders: &'static [Spec],
     /// The free-text values that a link may hold in addition to the parameters.
     pub texts: &'static [params::TextSpec],
     /// The ids of the parameters whose controls are always visible, in order. The diagram's own
@@ -141,6 +143,7 @@ impl Entry {
             examples: &[],
             subjects: &[],
             specs: D::Params::SPECS,
+            short_sliders: &[],
             texts: D::Params::TEXTS,
             faults: &[],
             numbers_packets: false,

@@ -72,6 +72,13 @@ fn with_value(params: &Params, index: usize, value: u64) -> Option<Params> {
     (changed.get(index) == value).then_some(changed)
 }
 
+/// Returns the spec that has the present range of the slider of the parameter at `index`.
+fn slider_spec(entry: &Entry, params: &Params, index: usize) -> &'static Spec {
+    let spec = &entry.specs[index];
+    let replaces = |it: &&Spec| it.id == spec.id && it.applies(|id| params.text(id));
+    entry.short_sliders.iter().find(replaces).unwrap_or(spec)
+}
+
 /// Plans the curve of the parameter at `index`. The curve leaves out the values that the other
 /// settings rule out, such as a quorum that is larger than the cluster.
 fn plan_curve(
@@ -81,7 +88,7 @@ fn plan_curve(
     index: usize,
     faults: &mut HiddenFaults,
 ) -> SliderCurve {
-    let (spec, present) = (&entry.specs[index], params.get(index));
+    let (spec, present) = (slider_spec(entry, params, index), params.get(index));
     let mut values = grid::values(spec);
     // The present value gets a point too, unless a link has set it beyond the slider's end.
     if (spec.min..=spec.max).contains(&present)
@@ -109,7 +116,8 @@ impl Figure {
     /// Returns the end of the slider of the parameter at `index`. For a small count, it is the largest
     /// value that the other settings allow, so that a quorum ends at the number of replicas.
     pub fn slider_end(&self, index: usize) -> u64 {
-        let (spec, present) = (&self.entry.specs[index], self.params.get(index));
+        let (spec, present) =
+            (slider_spec(self.entry, &self.params, index), self.params.get(index));
         let is_small = matches!(spec.kind, Kind::Count { .. }) && spec.max <= BOUNDED_COUNT_MAX;
         if !is_small || present >= spec.max || !spec.applies(|id| self.params.text(id)) {
             return spec.max;
