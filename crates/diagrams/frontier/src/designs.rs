@@ -333,7 +333,9 @@ impl WorkItems for Designs {
 /// they get arbitrary fixed values.
 fn conditions(params: &Params) -> (Settings, &Matrix, &[usize]) {
     let (store, x, y) = (StoreKind::Lease, Axis::Read, Axis::Write);
-    let settings = Settings { store, x, y, length: Time::ZERO, ..params.values.clone() };
+    let (length, write_quorum, read_quorum) = (Time::ZERO, 1, 1);
+    let settings =
+        Settings { store, x, y, length, write_quorum, read_quorum, ..params.values.clone() };
     let sites = params.texts.sites();
     (settings, &sites.matrix, &sites.clients)
 }

@@ -3,6 +3,8 @@
 //! A *design* is a store configuration with the regions of its replicas. All designs, including the
 //! user's, are measured in the background and plotted on two axes. The *frontier* consists of the
 //! designs that no other design beats on those axes.
+//!
+//! That is the *search*. For the store `quorums`, each method defers to the module of that name.
 
 use super::designs::DesignCache;
 use super::draw::Chart;
@@ -15,6 +17,7 @@ use super::params::{Axis, Params};
 use super::picture::Picture;
 use super::placement;
 use super::plans;
+use super::quorums::{self, GridCache, QuorumOutcome};
 use super::store::AnyStore;
 use super::target::FrontierTarget;
 use super::text_alternative;
@@ -27,7 +30,7 @@ use figure::{
     VerdictStatus,
 };
 use i18n::tr;
-use machine::Time;
+use machine::{Ratio, Time};
 use params::Warning;
 use scene::{Color, Point, Scene, Style, Target};
 use sim::Input;
@@ -44,6 +47,7 @@ pub const ON_FRONTIER: Claim = ("frontier", tr!(const "on the frontier"));
 #[derive(Default)]
 pub struct Frontier {
     designs: DesignCache,
+    grid: GridCache,
     map: Map,
     followed_requests: FollowedRequests,
     picture: Picture,
@@ -58,6 +62,9 @@ impl ClusterDiagram for Frontier {
 
     fn config(params: &Params) -> ClusterConfig<'_, AnyStore> {
         let (settings, sites) = (&params.values, params.texts.sites());
+        if settings.compares_quorums() {
+            return quorums::config(params);
+        }
         ClusterConfig {
             server: settings.store.build(sites, settings.clients.timeout),
             servers: sites.servers.len() as u64,
@@ -73,15 +80,20 @@ impl ClusterDiagram for Frontier {
     }
 
     fn build_run(params: &Params, inputs: Vec<Input>, events: u64) -> Run<AnyStore> {
+        if params.values.compares_quorums() {
+            return quorums::build_run(params, inputs, events);
+        }
         Self::config(params).run_with_message_log(inputs, events)
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
-        let mut warnings = params.texts.normalize(
-            params.values.spread,
-            params.values.jitter,
-            ClientPlacement::DefaultRegions,
-        );
+        let mut jitter = params.values.jitter;
+        if params.values.compares_quorums() {
+            quorums::fix_scene(params);
+            jitter = Ratio::ZERO;
+        }
+        let mut warnings =
+            params.texts.normalize(params.values.spread, jitter, ClientPlacement::DefaultRegions);
         params.texts.set_conditions(&params.values.network);
         params.values.clients.count = params.texts.sites().clients.len() as u64;
         if params.values.x == params.values.y {
@@ -94,6 +106,10 @@ impl ClusterDiagram for Frontier {
             params.values.y = other;
         }
         warnings
+    }
+
+    fn propagate_change(before: &Params, after: &mut Params) {
+        quorums::propagate_change(before, after);
     }
 
     fn measure(params: &Params) -> Measure {
@@ -114,11 +130,17 @@ impl ClusterDiagram for Frontier {
     }
 
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
+        if at.params.values.compares_quorums() {
+            return quorums::narrate(at);
+        }
         narration::narrate(at, self.followed_requests.shown(at.params))
     }
 
     /// The axes change only the chart, so the run is kept if nothing else has changed.
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
+        if before.values.compares_quorums() != after.values.compares_quorums() {
+            return Preserved::Nothing;
+        }
         let (x, y) = (before.values.x, before.values.y);
         let mut with_old_axes = after.clone();
         (with_old_axes.values.x, with_old_axes.values.y) = (x, y);
@@ -131,37 +153,46 @@ impl ClusterDiagram for Frontier {
     }
 
     fn on_checked(&mut self, params: &Params, report: Option<&ClusterReport<'_>>) {
+        let report = report.filter(|_| !params.values.compares_quorums());
         self.followed_requests =
             report.map_or_default(|report| FollowedRequests::of(params, report));
     }
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
-        self.designs.get_mut(params).work(events)
+        !params.values.compares_quorums() && self.designs.get_mut(params).work(events)
     }
 
     fn work_items(&mut self, params: &Params) -> Option<&mut dyn WorkItems> {
-        Some(self.designs.get_mut(params))
+        (!params.values.compares_quorums()).then(|| self.designs.get_mut(params) as _)
     }
 
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let (params, run, area) = (context.params, context.run, scene.bounds());
-        let (designs, view) = (self.designs.get(params), ViewId::of(frame));
-        let user_values = user_values(params, &designs, &context.monitor.report(run, Time::MAX));
-        scene.is_provisional = view != ViewId::Messages && !designs.are_all_measured();
-        let is_detailed = view != ViewId::Frontier;
-        let chart = Chart { params, designs: &designs, user_values, is_detailed, has_models: true };
-        if is_detailed {
+        let view = ViewId::of(frame);
+        scene.rect(area, 0.0, Style::fill(Color::Surface));
+        if view != ViewId::Frontier {
             // Other views have no replica to drag.
             self.picture.forget_places();
         }
-        scene.rect(area, 0.0, Style::fill(Color::Surface));
+        if view == ViewId::Messages {
+            return context.draw_view(shared_view::MESSAGES, area, frame.zoom, scene);
+        } else if params.values.compares_quorums() {
+            return match view {
+                ViewId::Map => draw_map(&mut context, &self.map, None, (area, frame.zoom), scene),
+                _ => quorums::draw(&context, &self.grid.get(params), scene),
+            };
+        }
+        let designs = self.designs.get(params);
+        let user_values = user_values(params, &designs, &context.monitor.report(run, Time::MAX));
+        scene.is_provisional = !designs.are_all_measured();
+        let is_detailed = view != ViewId::Frontier;
+        let chart = Chart { params, designs: &designs, user_values, is_detailed, has_models: true };
         match view {
             ViewId::Frontier => {
                 let (live, followed_request) =
                     (Live::new(run, context.monitor), self.followed_requests.shown(params));
                 self.picture.draw(&chart, &live, followed_request, &self.map, context.play, scene);
             }
-            ViewId::AllDesigns => _ = chart.draw(area, scene),
             ViewId::Map => {
                 let (sites, better) = (params.texts.sites(), designs.better(params.values.axes()));
                 let better_leader = better
@@ -170,13 +201,14 @@ impl ClusterDiagram for Frontier {
                     .filter(|region| *region != sites.servers[sites.leader]);
                 draw_map(&mut context, &self.map, better_leader, (area, frame.zoom), scene);
             }
-            ViewId::Messages => {
-                context.draw_view(shared_view::MESSAGES, area, frame.zoom, scene);
-            }
+            _ => _ = chart.draw(area, scene),
         }
     }
 
     fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn Outcome + 'a> {
+        if at.params.values.compares_quorums() {
+            return Box::new(QuorumOutcome::of(at.params, &at.report, &self.grid.get(at.params)));
+        }
         Box::new(FrontierOutcome {
             at,
             designs: self.designs.get(at.params),
@@ -185,7 +217,9 @@ impl ClusterDiagram for Frontier {
     }
 
     fn promises(params: &Params, id: &str) -> bool {
-        params.values.store.is_linearizable() && matches!(id, "linearizable" | "no-lost-write")
+        // A tick for overlapping quorums must not hide an anomaly among the reader's own requests.
+        let is_checked = params.values.store.is_linearizable() || params.values.compares_quorums();
+        is_checked && matches!(id, "linearizable" | "no-lost-write")
     }
 
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
@@ -199,6 +233,9 @@ impl ClusterDiagram for Frontier {
     }
 
     fn metrics(&self, at: ClusterAt<'_, Self>) -> Vec<Metric> {
+        if at.params.values.compares_quorums() {
+            return quorums::metrics(at);
+        }
         let designs = self.designs.get(at.params);
         let user_design = designs.user_design();
         let metric = |&axis: &Axis| {
@@ -227,25 +264,20 @@ impl ClusterDiagram for Frontier {
     /// Returns the id of each task in the lesson, with true if the user has completed it.
     fn tasks(&self, at: ClusterAt<'_, Self>) -> Vec<(&'static str, bool)> {
         let params = at.params;
-        let unbeaten = self.frontier_verdict(params).status == VerdictStatus::Holds;
-        let sites = params.texts.sites();
-        let is_widespread = sites.diameter() > Time::ms(50);
-        let value =
-            |axis| self.designs.get(params).user_design().and_then(|design| design.exact(axis));
-        let has_fast_writes = value(Axis::Write).is_some_and(|write| write < 100.0);
-        let sum = value(Axis::Read).zip(value(Axis::Write)).map(|(read, write)| read + write);
-        let beats_bound = sum.is_some_and(|sum| sum < latency_bound_ms(params));
-        let mut default_params = Params::default();
-        default_params.values.spread = params.values.spread;
-        Self::normalize(&mut default_params);
-        let user_design = plans::user_design(params);
-        let default_design = plans::user_design(&default_params);
-        let changed_only_store =
-            user_design.store != default_design.store && user_design.changes(&default_design) == 1;
+        let [has_fast_read, is_in_corner] = match params.values.compares_quorums() {
+            true => QuorumOutcome::of(params, &at.report, &self.grid.get(params)).tasks(),
+            false => [false; 2],
+        };
+        let [near, moved, pass] = match params.values.compares_quorums() {
+            true => [false; 3],
+            false => self.search_tasks(params),
+        };
         vec![
-            ("near", unbeaten && is_widespread && has_fast_writes),
-            ("move", unbeaten && changed_only_store),
-            ("pass", beats_bound),
+            ("fast-read", has_fast_read),
+            ("corner", is_in_corner),
+            ("near", near),
+            ("move", moved),
+            ("pass", pass),
         ]
     }
 
@@ -259,6 +291,9 @@ impl ClusterDiagram for Frontier {
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
+        if params.values.compares_quorums() {
+            return quorums::menu(target).into_iter().collect();
+        }
         let sites = params.texts.sites();
         let designs = self.designs.get(params);
         let design = match target.decode() {
@@ -275,6 +310,9 @@ impl ClusterDiagram for Frontier {
     }
 
     fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {
+        if params.values.compares_quorums() {
+            return Some(self.grid.get(params).table(params));
+        }
         Some(text_alternative::text_alternative(
             params,
             &self.designs.get(params),
@@ -292,8 +330,31 @@ pub fn latency_bound_ms(params: &Params) -> f64 {
 }
 
 impl Frontier {
+    /// Returns true for each of the tasks `near`, `move` and `pass` that the user has completed.
+    fn search_tasks(&self, params: &Params) -> [bool; 3] {
+        let unbeaten = self.frontier_verdict(params).status == VerdictStatus::Holds;
+        let sites = params.texts.sites();
+        let is_widespread = sites.diameter() > Time::ms(50);
+        let value =
+            |axis| self.designs.get(params).user_design().and_then(|design| design.exact(axis));
+        let has_fast_writes = value(Axis::Write).is_some_and(|write| write < 100.0);
+        let sum = value(Axis::Read).zip(value(Axis::Write)).map(|(read, write)| read + write);
+        let beats_bound = sum.is_some_and(|sum| sum < latency_bound_ms(params));
+        let mut default_params = Params::default();
+        default_params.values.spread = params.values.spread;
+        Self::normalize(&mut default_params);
+        let user_design = plans::user_design(params);
+        let default_design = plans::user_design(&default_params);
+        let changed_only_store =
+            user_design.store != default_design.store && user_design.changes(&default_design) == 1;
+        [unbeaten && is_widespread && has_fast_writes, unbeaten && changed_only_store, beats_bound]
+    }
+
     /// Returns the verdict on whether the user's design is on the frontier.
     fn frontier_verdict(&self, params: &Params) -> Verdict {
+        if params.values.compares_quorums() {
+            return self.grid.get(params).verdict(params);
+        }
         let designs = self.designs.get(params);
         Finding::of(params, &designs).verdict(params, &designs)
     }

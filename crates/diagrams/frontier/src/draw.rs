@@ -64,7 +64,8 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     }),
 ];
 
-const DOMINATED: Style = Style::fill(Color::Gray).alpha(95);
+/// The style of a design that another one beats.
+pub const DOMINATED: Style = Style::fill(Color::Gray).alpha(95);
 /// The style of a dominated design that is not linearizable.
 const NOT_LINEARIZABLE: Style = Style::fill(Color::Green).alpha(150);
 const UNCERTAINTY: Style = Style::fill(Color::Blue).alpha(36);

@@ -1,9 +1,10 @@
-//! Diagram 15, the frontier: over two thousand store designs, each measured by simulation, and the
-//! Pareto frontier of those that no other design beats.
+//! Diagram 15, the frontier: store designs, each measured by simulation, and the Pareto frontier of
+//! those that no other design beats. The user's design is the main run.
 //!
-//! A design is a store configuration together with the regions of its replicas. Each design is
-//! measured in auxiliary runs, which a web page distributes over its workers. The user's design is
-//! also the main run.
+//! The start compares the 25 quorum sizes of one store, and `quorums` has all of its code. Any other
+//! store selects the *search*, which compares over two thousand designs. There, a design is a store
+//! configuration together with the regions of its replicas. Each is measured in auxiliary runs, which
+//! a web page distributes over its workers.
 //!
 //! - This file holds the diagram's entry.
 //! - `diagram` configures the main run and computes the verdicts and metrics.
@@ -42,6 +43,7 @@ mod narration;
 mod params;
 mod picture;
 mod placement;
+mod quorums;
 mod reason;
 mod scale;
 mod summary;
@@ -59,17 +61,15 @@ use store_kit::geography;
 pub static ENTRY: Entry = Entry {
     title: tr!(const "The design frontier of a store"),
     purpose: tr!(
-        const "Theorems rule out some designs, and most others are beaten by a better one. \
-               The real choices lie on the frontier."
+        const "Some designs are impossible, and most are slower than necessary. The real choices \
+               lie on the frontier."
     ),
-    hint: tr!(
-        const "Drag a replica to another region, or click a dot to make that design yours."
-    ),
-    touch_hint: Some(tr!(
-        const "Tap a region to move a replica there, or tap a dot to make that design yours."
-    )),
+    hint: tr!(const "Click a dot in the chart to make that design yours."),
+    touch_hint: Some(tr!(const "Tap a dot in the chart to make that design yours.")),
     examples: include!("examples.in"),
-    controls: &["store", "x", "y", "scale", "loss", "crash"],
+    controls: &["w", "r", "store", "x", "y", "scale", "loss", "crash"],
+    choices: 3,
+    short_sliders: params::SEARCH_SLIDERS,
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,
     panes: picture::PANES,
@@ -83,8 +83,8 @@ pub static ENTRY: Entry = Entry {
 
 views! {
     Frontier => View::new("designs", tr!(const "Frontier")).about(tr!(
-        const "Each dot is a protocol with a choice of regions. The best designs form the \
-               yellow frontier. Real systems are simulated models, not measurements."
+        const "Each dot is one simulated design, and the best designs form the yellow frontier. \
+               No number is a measurement of a real system."
     )),
     Map => geography::MAP_VIEW,
     Messages => geography::MESSAGES_VIEW,
@@ -95,11 +95,15 @@ views! {
 }
 
 const OFFERS: &[Offer] = &[
-    Offer::new("products", tr!(const "Also the designs that allow stale reads")).when_wide(),
+    Offer::new("products", tr!(const "Also the designs that allow stale reads"))
+        .when_wide()
+        .when(|figure| figure.param_value("store").as_deref() != Some(params::QUORUMS.1)),
     Offer::new("runs", tr!(const "Read latency at each value of a slider")),
 ];
 
-const ADDED_SYMBOLS: [LegendSymbol; draw::SYMBOLS.len() + geography::LEGEND.len()] =
-    concat_legends(draw::SYMBOLS, geography::LEGEND);
+const OWN_SYMBOLS: [LegendSymbol; draw::SYMBOLS.len() + quorums::SYMBOLS.len()] =
+    concat_legends(draw::SYMBOLS, quorums::SYMBOLS);
+const ADDED_SYMBOLS: [LegendSymbol; OWN_SYMBOLS.len() + geography::LEGEND.len()] =
+    concat_legends(&OWN_SYMBOLS, geography::LEGEND);
 static FULL_LEGEND: [LegendSymbol; LEGEND.len() + ADDED_SYMBOLS.len()] =
     concat_legends(LEGEND, &ADDED_SYMBOLS);

@@ -4,7 +4,7 @@
 
 use super::measurement::Coverage;
 use super::params::{Axis, LOAD_UNIT, Params, Settings};
-use super::{plans, trials};
+use super::{plans, quorums, trials};
 use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use i18n::tr;
 use scene::Color;
@@ -32,7 +32,10 @@ fn series(axis: Axis, colour: Color) -> Series {
 /// Returns the measure whose values [`sample`] gives.
 pub fn measure(settings: &Settings) -> Measure {
     let [first, second] = ordered_axes(settings);
-    let series = [series(first, Color::Blue), series(second, Color::Cyan)];
+    let mut series = [series(first, Color::Blue), series(second, Color::Cyan)];
+    if settings.compares_quorums() {
+        [series[0].label, series[1].label] = quorums::LATENCY_LABELS;
+    }
     let plot =
         Plot::lines(tr!(const "your design"), &series.map(|series| (series.id, series.label)));
     // Only the failure rate is measured after the crash.
@@ -48,6 +51,9 @@ pub fn measure(settings: &Settings) -> Measure {
 /// sampled run. The length and the pace of the main run do not affect a design's runs, so they get
 /// fixed values.
 pub fn make_steady(settings: &mut Settings) {
+    if settings.compares_quorums() {
+        return;
+    }
     settings.runs = 1;
     settings.length = Settings::default().length;
     settings.clients.pace = Pace::Closed;
@@ -55,6 +61,9 @@ pub fn make_steady(settings: &mut Settings) {
 
 /// Computes one run of the user's design. A request without an answer counts as a timeout.
 pub fn sample(params: &Params, events: u64) -> Sample {
+    if params.values.compares_quorums() {
+        return quorums::sample(params);
+    }
     let Some(readings) = trials::first_run(params, &plans::user_design(params), events) else {
         return Sample::new();
     };

@@ -3,7 +3,7 @@
 use super::store::StoreKind;
 use i18n::{tr, translate};
 use machine::{Ratio, Time};
-use params::{WithTexts, choice, params, percent, rate, secs};
+use params::{Spec, WithTexts, choice, params, percent, rate, secs};
 use store_kit::cluster::param_groups::{Clients, Faults};
 use store_kit::geography::{Conditions, Regions, Spread};
 
@@ -97,49 +97,74 @@ impl Axis {
     }
 }
 
+/// The setting that selects the 25 designs of quorum sizes, in place of the search.
+pub const QUORUMS: (&str, &str) = ("store", "quorums");
+
+/// The ends of the search's sliders. Its runs have hundreds of requests, so rare faults suffice.
+pub const SEARCH_LOSS_MAX: u64 = percent(1);
+pub const SEARCH_CRASHES_MAX: u64 = rate(6);
+
+/// The sliders that end earlier during the search.
+pub const SEARCH_SLIDERS: &[Spec] =
+    &[search_slider("loss", SEARCH_LOSS_MAX), search_slider("crash", SEARCH_CRASHES_MAX)];
+
+const fn search_slider(id: &str, max: u64) -> Spec {
+    Spec { max, ..Settings::SPECS[params::index_of(Settings::SPECS, id)] }.unless(QUORUMS)
+}
+
 params! {
     /// The user's design, and the conditions under which all designs are compared.
     pub struct Settings {
         /// The configuration of your store, which is compared with all other designs.
         "store" store: Choice(StoreKind) = StoreKind::Lease, label "your store";
+        /// The number of replicas that must store a write before it is confirmed.
+        "w" write_quorum: Count("replicas") = 5, in 1..=5, label "a write waits for (W)", when ("store", "quorums");
+        /// The number of replicas that must answer a read.
+        "r" read_quorum: Count("replicas") = 4, in 1..=5, label "a read waits for (R)", when ("store", "quorums");
         /// The measure on the horizontal axis.
-        "x" x: Choice(Axis) = Axis::Read, label "horizontal axis";
+        "x" x: Choice(Axis) = Axis::Read, label "horizontal axis", unless QUORUMS;
         /// The measure on the vertical axis.
-        "y" y: Choice(Axis) = Axis::Write, label "vertical axis";
+        "y" y: Choice(Axis) = Axis::Write, label "vertical axis", unless QUORUMS;
         /// The available regions. Round trips are Azure's medians over the 30 days to 9 April 2024.
-        "net" spread: Choice(Spread) = Spread::Planet, label "regions";
+        "net" spread: Choice(Spread) = Spread::Planet, label "regions", unless QUORUMS;
         /// The random variation of each delay, as a share of that delay.
-        "jitter" jitter: Share = percent(10), in 0..=percent(50), label "jitter";
+        "jitter" jitter: Share = percent(10), in 0..=percent(50), label "jitter", unless QUORUMS;
         /// The number of runs of each design. Each run has a different seed.
-        "runs" runs: Count("runs") = 3, in 1..=9, label "runs of each design";
+        "runs" runs: Count("runs") = 3, in 1..=9, label "runs of each design", unless QUORUMS;
         /// The latency and the message loss, which apply to every design.
-        network: Group(Conditions) { "loss", in 0..=percent(1), step percent(1) / 10; "loss-from", hide; };
+        network: Group(Conditions) { "loss", in 0..=percent(30), step percent(1) / 10; "loss-from", hide; };
         /// A partition in the main run, and random crashes in the runs of every design.
         faults: Group(Faults) {
-            "part" = 0, advanced;
+            "part" = 0, advanced, unless QUORUMS;
             "at" = secs(4), advanced;
             "for" = secs(4), advanced;
-            "crash", in 0..=rate(6);
+            "crash", in 0..=rate(120);
         };
         /// The clients, one in each region with users.
         clients: Group(Clients) {
             "clients", hide;
-            "pace" = 1, advanced;
-            "rate" = rate(10);
-            "reads" = percent(50);
-            "keys" = 2;
-            "timeout" = secs(1);
+            "pace" = 1, advanced, unless QUORUMS;
+            "rate" = rate(10), unless QUORUMS;
+            "reads" = percent(50), unless QUORUMS;
+            "keys" = 2, unless QUORUMS;
+            "timeout" = secs(1), unless QUORUMS;
+            "values", unless QUORUMS;
             "tries" = 1, hide;
         };
         /// The length of your own run.
         "len" length: Duration = secs(10), in secs(2)..=secs(60), link secs(600), log, label "run \
-         length", group "Run", advanced;
+         length", group "Run", advanced, unless QUORUMS;
         /// The seed of all random choices.
         "seed" seed: Seed = 7, label "seed", group "Run";
     }
 }
 
 impl Settings {
+    /// Returns true if the designs are the 25 quorum sizes, and false if they come from the search.
+    pub fn compares_quorums(&self) -> bool {
+        self.store == StoreKind::Quorums
+    }
+
     /// Returns the horizontal and the vertical axis.
     pub fn axes(&self) -> [Axis; 2] {
         [self.x, self.y]

@@ -1,4 +1,5 @@
-//! The panes of the main picture: the map of the user's design, that of a *rival*, and the chart.
+//! The panes, and the picture of the search: the map of the user's design, that of a *rival*, and
+//! the chart.
 //!
 //! The rival is the design that the reader points at, or else a better design, or else the previous
 //! one. Both [followed requests](FollowedRequest) start together, and each grows a bar towards its
@@ -9,7 +10,7 @@ use super::finding::Finding;
 use super::followed_request::{FollowedRequest, FollowedRequests, MOMENT};
 use super::map::{self, DesignMap, Live, Places};
 use super::measurement::Measurement;
-use super::params::Params;
+use super::params::{Params, QUORUMS};
 use super::placement;
 use super::plans::Plan;
 use super::summary;
@@ -21,21 +22,28 @@ use machine::{NodeSet, Ratio, Time};
 use scene::{Color, Hit, Playback, Point, Rect, Scene, Shape, Style};
 use store_kit::geography::{Map, Sites};
 
-const STAGE: Pane = Pane {
+/// The settings of a pane that only the search shows by default. The summary of the quorum sizes
+/// contains such a pane, so it needs no tab.
+const fn of_search(pane: Pane) -> Pane {
+    Pane { default_unless: &[&[QUORUMS]], has_tab: false, ..pane }
+}
+
+pub const STAGE: Pane = Pane {
     group_label: tr!(const "Maps"),
-    ..Pane::new("stage", tr!(const "Replicas"), (290.0, 140.0))
-        .about(tr!(const "A map shows the replicas of one design, and the route of a request."))
+    ..of_search(Pane::new("stage", tr!(const "Replicas"), (290.0, 140.0)))
+        .about(tr!(const "The messages of a request travel between the replicas of one design."))
 };
 
 const RIVAL: Pane = Pane {
     group_label: tr!(const "Maps"),
+    unless: Some(QUORUMS),
     ..Pane::new("rival", tr!(const "Another design"), (290.0, 140.0))
         .about(tr!(const "A second map shows a better design, or the previous one."))
 };
 
-const CHART: Pane = Pane {
+pub const CHART: Pane = Pane {
     place: Place::Above(200.0),
-    ..Pane::new("chart", tr!(const "Chart"), (290.0, 200.0)).about(
+    ..of_search(Pane::new("chart", tr!(const "Chart"), (290.0, 200.0))).about(
         tr!(const "Each design is a dot in a chart of two costs, and the best form a frontier."),
     )
 };
@@ -46,7 +54,7 @@ pub const PANES: &[Pane] = &[
     STAGE,
     RIVAL,
     Pane {
-        is_default: false,
+        default_when: Some(QUORUMS),
         ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 290.0)).about(tr!(
             const "The times of reads and writes have three zones: impossible, the frontier, and \
                    trivial."

@@ -7,13 +7,17 @@ use protocols::quorum::QuorumSystem;
 use protocols::store::dynamo::Dynamo;
 use protocols::store::epaxos::EPaxos;
 use protocols::store::levels::{Level, Levels, WriteConcern};
-use protocols::store::register::Abd;
+use protocols::store::register::{Abd, WriteBack};
 use store_kit::geography::Sites;
 use store_kit::setups::{dynamo, levels};
 
 choice! {
     /// The configuration of a store.
     pub enum StoreKind {
+        /// Five replicas from Seattle to Frankfurt, with a single writer and no write-back. A write
+        /// waits for W replicas, and a read for R. The chart has only these 25 designs, whereas any
+        /// other store is compared with all stores and placements. [Gifford 1979]
+        Quorums "quorums" => "five replicas with W and R",
         /// The leader answers reads alone while it holds a lease, which is a majority's promise to
         /// elect no other leader. A majority stores each write.
         Lease "lease" => "reads at the leader",
@@ -102,6 +106,12 @@ impl StoreKind {
             Self::Sloppy => dynamo(3, 2, true),
             // Every replica owns every key, so the nearest replica can answer.
             Self::One => dynamo(servers, 1, true),
+            Self::Quorums => AnyStore::Abd(Abd {
+                writer: Some(NodeId(0)),
+                write_back: WriteBack::Never,
+                thrifty: true,
+                ..Abd::new(servers)
+            }),
             Self::Register => AnyStore::Abd(Abd::new(servers)),
             Self::Signed => {
                 let byzantine = (servers - 1) / 3;

@@ -1,11 +1,12 @@
-//! The summary: the impossible zone, the frontier and the trivial zone, by the times of reads and
-//! writes. These axes are fixed, because a theorem bounds the sum of the two times.
+//! The summary of the search: the impossible zone, the frontier and the trivial zone, by the times of
+//! reads and writes. These axes are fixed, because a theorem bounds the sum of the two times.
 
 use super::designs::{Designs, Scope};
 use super::diagram::latency_bound_ms;
 use super::draw::{FRONTIER_LINE, IMPOSSIBLE, NOISY_FRONTIER_LINE, UNBEATEN, USER};
 use super::measurement::Measurement;
 use super::params::{Axis, Params};
+use super::quorums::{OWN_DESIGN, POINTS};
 use super::scale;
 use super::target::FrontierTarget;
 use diagram_kit::parts::text::attributes;
@@ -19,11 +20,11 @@ use scene::layout::Span::{Fixed, Share};
 use scene::{Color, Hit, Point, Rect, Scene, Shape, Style};
 use store_kit::cluster::draw_faults;
 
-const IMPOSSIBLE_ZONE: Label =
+pub const IMPOSSIBLE_ZONE: Label =
     Label { id: "impossible", text: tr!(const "Impossible if linearizable") };
-const GAP: Label = Label { id: "gap", text: tr!(const "No design found") };
-const FRONTIER: Label = Label { id: "frontier", text: tr!(const "Frontier") };
-const TRIVIAL: Label = Label { id: "trivial", text: tr!(const "Trivial") };
+pub const GAP: Label = Label { id: "gap", text: tr!(const "No design found") };
+pub const FRONTIER: Label = Label { id: "frontier", text: tr!(const "Frontier") };
+pub const TRIVIAL: Label = Label { id: "trivial", text: tr!(const "Trivial") };
 const SYSTEMS: Label =
     Label { id: "systems", text: tr!(const "Real systems and their limits (not plotted)") };
 const LIMITS: [Label; 3] = [
@@ -33,8 +34,22 @@ const LIMITS: [Label; 3] = [
 ];
 
 /// The labels that an author can rename.
-pub const LABELS: &[Label] =
-    &[IMPOSSIBLE_ZONE, GAP, FRONTIER, TRIVIAL, SYSTEMS, LIMITS[0], LIMITS[1], LIMITS[2]];
+pub const LABELS: &[Label] = &[
+    IMPOSSIBLE_ZONE,
+    GAP,
+    FRONTIER,
+    TRIVIAL,
+    OWN_DESIGN,
+    POINTS[0],
+    POINTS[1],
+    POINTS[2],
+    POINTS[3],
+    POINTS[4],
+    SYSTEMS,
+    LIMITS[0],
+    LIMITS[1],
+    LIMITS[2],
+];
 
 const AXES: [Axis; 2] = [Axis::Read, Axis::Write];
 /// The width that a label needs between the vertical axis and the frontier.

@@ -6,7 +6,7 @@ targets! {
     /// The parts of the picture that only this diagram has.
     #[derive(Copy)]
     pub enum FrontierTarget {
-        /// A measured design, by number.
+        /// A measured design, by number. Among quorum sizes, the two digits are W and R.
         Design(usize) = "design",
         /// The cloud of all measured designs.
         Designs = "designs",
@@ -26,6 +26,10 @@ targets! {
         Hop(u32) = "hop",
         /// The bar of the request that travels on the other map.
         RivalRequest = "rival-request",
+        /// The box around the replicas that have stored the write.
+        WriteQuorum = "write-quorum",
+        /// The box around the replicas that have answered the read.
+        ReadQuorum = "read-quorum",
         /// The area that uncertain message delays rule out.
         UncertaintyBound = "unsure",
         /// The area that the speed of light rules out.
