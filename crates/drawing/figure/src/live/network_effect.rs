@@ -13,9 +13,6 @@ use machine::Time;
 use params::Spec;
 use scene::number;
 
-/// The factor by which a measured result must grow or shrink to count as different.
-const MAGNITUDE_FACTOR: f64 = 1.1;
-
 /// The result's time must move by more than the later time divided by this number.
 const SHIFT_DIVISOR: u64 = 100;
 
@@ -23,13 +20,14 @@ const SHIFT_DIVISOR: u64 = 100;
 pub struct NetworkRun {
     /// The slider's value.
     value: u64,
-    /// The number of random losses or of crashes, if the slider sets them and the run records them.
+    /// The number of random losses or of crashes up to the result, if the run records them.
     faults: Option<usize>,
-    /// The number of requests that were refused or timed out.
+    /// The number of requests that were refused or timed out up to the result.
     failures: usize,
     /// The kind and the plain title of the result.
     result: (OutcomeKind, String),
-    magnitude: Option<f64>,
+    /// The sentence and the caption of the result, which have its numbers.
+    details: [String; 2],
     moment: Option<Time>,
 }
 
@@ -42,22 +40,26 @@ impl Figure {
             Condition::of(&self.entry.specs[index]).filter(|_| self.status.is_judged)?;
         let (kind, headline) = self.result_from(at)?;
         let (run, end) = (&*self.instance, self.computed_until());
-        let is_counted = |(_, fault): &&(Time, FaultEvent)| match fault {
-            FaultEvent::RandomLoss(_) => condition == Condition::Loss,
-            FaultEvent::Crash => condition == Condition::Crashes,
-            FaultEvent::ReceiverDown(_) => false,
+        let moment = resting_time(run, at.min(end));
+        let shown_at = moment.unwrap_or(end);
+        let is_counted = |(time, fault): &&(Time, FaultEvent)| {
+            let cause = match fault {
+                FaultEvent::RandomLoss(_) => Condition::Loss,
+                FaultEvent::Crash => Condition::Crashes,
+                FaultEvent::ReceiverDown(_) => return false,
+            };
+            cause == condition && *time <= shown_at
         };
-        let results = run.milestones(end).into_iter().map(|it| it.result);
+        let results = run.milestones(shown_at).into_iter().map(|it| it.result);
         let has_failed = |it: &MilestoneResult| {
             matches!(it, MilestoneResult::Refused | MilestoneResult::TimedOut)
         };
-        let moment = resting_time(run, at.min(end));
         Some(NetworkRun {
             value: self.params.get(index),
             faults: run.faults().map(|all| all.iter().filter(is_counted).count()),
             failures: results.filter(has_failed).count(),
             result: (kind, headline.lines().0.to_owned()),
-            magnitude: run.outcome(moment.unwrap_or(end)).magnitude(),
+            details: [headline.sentence, run.outcome(shown_at).caption()],
             moment,
         })
     }
@@ -66,6 +68,10 @@ impl Figure {
 /// Describes the move of the slider `spec` from one run to another, unless it is back at its value.
 pub fn describe(spec: &Spec, before: &NetworkRun, after: &NetworkRun) -> Option<String> {
     let condition = Condition::of(spec).filter(|_| before.value != after.value)?;
+    let is_spared = condition != Condition::Latency && before.value == 0 && after.faults == Some(0);
+    if is_spared && before.result == after.result {
+        return Some(tr!("By chance, no random fault has occurred so far.").to_owned());
+    }
     let (old, new) = (spec.display(before.value), spec.display(after.value));
     let counts = before.faults.zip(after.faults).filter(|(old, new)| old != new);
     let cause = match (condition, counts) {
@@ -84,32 +90,28 @@ pub fn describe(spec: &Spec, before: &NetworkRun, after: &NetworkRun) -> Option<
     Some(sentences(&cause, &effect(before, after)))
 }
 
-/// Returns the sentence about the gravest difference between two runs.
+/// Returns the sentence about the gravest difference between two runs. A difference against the
+/// slider's direction comes from other random delays, so it gets no number.
 fn effect(before: &NetworkRun, after: &NetworkRun) -> String {
-    if after.failures > before.failures {
+    let is_raised = after.value > before.value;
+    if is_raised && after.failures > before.failures {
         let more = after.failures - before.failures;
         return tr!("That makes {count} more request fail."
             | "That makes {count} more requests fail." % more);
-    }
-    let exceeds = |a: &NetworkRun, b: &NetworkRun| {
-        a.magnitude.zip(b.magnitude).is_some_and(|(a, b)| a > b * MAGNITUDE_FACTOR)
-    };
-    let is_same_kind = before.result.0 == after.result.0;
-    if is_same_kind && exceeds(after, before) {
-        return tr!("That makes the result worse.").to_owned();
-    } else if is_same_kind && exceeds(before, after) {
-        return tr!("That makes the result better.").to_owned();
     } else if before.result != after.result {
         return tr!("That changes the result.").to_owned();
     }
     let (old, new) = before.moment.zip(after.moment).unwrap_or_default();
     let shift = old.as_us().abs_diff(new.as_us());
     let duration = number::duration(shift);
-    // A shift against the slider's direction comes from other random delays.
-    let is_visible = shift > old.max(new).as_us() / SHIFT_DIVISOR;
-    match (is_visible, after.value > before.value, new > old) {
-        (true, true, true) => tr!("The result is the same, but it comes {duration} later."),
-        (true, false, false) => tr!("The result is the same, but it comes {duration} earlier."),
-        _ => tr!("The result stays the same.").to_owned(),
+    let has_moved = shift > old.max(new).as_us() / SHIFT_DIVISOR && is_raised == (new > old);
+    if has_moved && is_raised {
+        tr!("The result is the same, but it comes {duration} later.")
+    } else if has_moved {
+        tr!("The result is the same, but it comes {duration} earlier.")
+    } else if before.details == after.details {
+        tr!("The result stays the same.").to_owned()
+    } else {
+        tr!("That changes the details, but not the result.").to_owned()
     }
 }
