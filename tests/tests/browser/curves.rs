@@ -23,10 +23,11 @@ fn open_with_curves(early_script: Option<&str>, link: &str) -> Reader {
     reader
 }
 
-/// Starts to type a latency, which shows the chart and changes no setting yet.
+/// Starts to type a latency, which offers the chart and changes no setting yet, and opens the chart.
 fn show_chart(reader: &Reader) {
     let script = "document.querySelector('[data-see=\"control:lat\"] [type=text]')
             ?.dispatchEvent(new Event('input', { bubbles: true }));
+        document.querySelector('.chart-opener[aria-expanded=false]')?.click();
         return document.querySelector('.runs-chart')";
     reader.wait_for("the chart", script);
 }
@@ -70,7 +71,7 @@ fn initial_curves_are_precomputed_and_workers_match_the_native_results() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn a_page_has_no_chart_until_a_slider_moves_and_then_no_control_moves() {
+fn a_page_has_no_chart_until_it_is_asked_for_and_then_no_control_moves() {
     let reader = open_with_curves(None, "cap/");
     reader.press_named("consistent (CP)");
     reader.wait_for("the new link", "return location.search.includes('mode=cp')");
@@ -82,6 +83,12 @@ fn a_page_has_no_chart_until_a_slider_moves_and_then_no_control_moves() {
     show_chart(&reader);
     reader.wait_for("final curves", ARE_FINAL);
     assert_eq!(reader.run(tops, &[]), before);
+    reader.press_named("Chart of many runs");
+    assert!(!reader.is_shown(".chart-slot"));
+
+    reader.open_page("hol/");
+    reader.type_param("message loss", "4%");
+    reader.wait_for_text(".runs-chart", "by message loss");
 }
 
 #[test]
@@ -136,11 +143,13 @@ fn a_slider_that_breaks_the_example_names_the_cause_and_offers_a_fix() {
     reader.press_named("consistent (CP)");
     reader.type_param("latency", "200ms");
     reader.wait_for_text(".caption", "A vote takes 400 ms to come back");
+    show_chart(&reader);
     reader.wait_for_text(".runs-chart", "failed: 100");
     reader.wait_for("the shown run's link", "return /lat=200ms/.test(location.search)");
     reader.press_named("Raise the election timeout");
     reader.wait_for("the fix in the link", "return location.search.includes('et=1.2s')");
-    reader.wait_for("the fix button to disappear", "return document.querySelector('.cure').hidden");
+    let is_done = "return !document.querySelector('.invitation').textContent.includes('timeout')";
+    reader.wait_for("the next offer", is_done);
     assert!(!reader.is_shown(".notice"));
 }
 
@@ -148,6 +157,7 @@ fn a_slider_that_breaks_the_example_names_the_cause_and_offers_a_fix() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn many_runs_enlarges_the_last_slider_and_a_dot_opens_its_run() {
     let reader = open_with_curves(None, "cap/");
+    show_chart(&reader);
     reader.type_param("message loss", "4%");
     reader.wait_for_text(".runs-chart", "by message loss");
     reader.run("document.querySelector('.runs-chart button').focus()", &[]);
@@ -200,7 +210,7 @@ fn a_page_without_the_chart_samples_only_for_many_runs_and_its_embed_keeps_the_c
         return;
     }
     let reader = open_with_curves(Some(COUNT_WORKERS), "pacelc/");
-    for id in ["pacelc", "latency", "partitions", "modes"] {
+    for id in ["pacelc", "latency", "partitions", "cap"] {
         reader.open_page(&format!("{id}/"));
         assert!(!reader.is_shown(".chart-slot"), "{id}");
     }

@@ -38,7 +38,7 @@ fn a_page_shows_little_and_keeps_the_rest_one_click_away() {
     let reader = still_reader(Screen::DESKTOP);
     reader.open_folded("cap");
     reader.wait_for_labels(".views button", &["Cluster", "Summary", "Inspect"]);
-    reader.wait_for_labels(".side > .deeds button", &["Heal the partition"]);
+    reader.wait_for_labels(".side > .deeds button", &[]);
     reader.wait_for_labels(".summary, .sentence, .speed", &[]);
 
     // The menu works by keyboard, and its button names the open view.

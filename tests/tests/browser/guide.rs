@@ -117,37 +117,10 @@ fn a_touch_screen_is_asked_for_a_tap() {
     }
     let reader = Reader::blank(&BrowserConfig::new(Screen::PHONE, Theme::Light));
     reader.open_page("cap/");
-    let invitation = lessons::of("cap").invitation.as_ref().expect("an invitation");
-    reader.wait_for_text(".invitation", &invitation.touch);
     let hint = "const { Player } = await imported(arguments[0], 'cap.js'); \
                 return new Player('cap').schema().hint";
     let hint = reader.run_async(hint, &[json!(site::url())]);
     assert!(hint.as_str().is_some_and(|hint| hint.starts_with("Tap a replica")), "{hint}");
-}
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn the_picture_invites_a_click_until_the_first_one_but_not_during_the_guide() {
-    let reader = Reader::without_motion("cap/");
-    let lesson = lessons::of("cap");
-    let wait_for_note = |is_shown: bool| {
-        let note = "Boolean(document.querySelector('.invitation')?.checkVisibility())";
-        reader.wait_for("the invitation", &format!("return {note} === {is_shown}"));
-    };
-    reader.open_page("cap/");
-    reader.wait_for_text(".invitation", &lesson.invitation.as_ref().expect("a note").text);
-    wait_for_note(true);
-    // In another run, the object may not offer the action.
-    reader.type_param("node crashes", "60");
-    wait_for_note(false);
-    reader.open_page("cap/");
-    wait_for_note(true);
-    reader.press_named("Explain it in");
-    wait_for_note(false);
-    reader.press_named("Whole diagram");
-    wait_for_note(true);
-    reader.click(".hits button");
-    wait_for_note(false);
 }
 
 #[test]

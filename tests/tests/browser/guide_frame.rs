@@ -157,26 +157,6 @@ fn a_double_click_on_next_does_not_skip_a_question() {
     assert!(reader.is_shown(".caption .answers"));
 }
 
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn the_button_in_the_picture_acts_before_the_decisive_event_and_plays_to_the_outcome() {
-    let reader = Reader::on_desktop("evidence/");
-    for (id, button, result) in [
-        ("evidence", "Let the storage check tokens", "Late request rejected"),
-        ("partitions", "Crash B instead", "The crash is detected"),
-    ] {
-        reader.open_page(&format!("{id}/"));
-        reader.press_named(button);
-        reader.wait_for_text(".play", "Pause");
-        reader.wait_for_text(".play", "Play");
-        reader.wait_for_text(".headline", result);
-        assert!(!reader.is_shown(".invitation"));
-        reader.press_named("Undo");
-        let link = &lessons::of(id).first_example().link;
-        reader.wait_until("the first run", || reader.run_hash() == native_hash(link));
-    }
-    reader.assert_no_errors("after the invitations");
-}
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]

@@ -6,7 +6,7 @@
   const TOLERANCE = 2;
   const CONTROLS = ".figure :is(a, button, canvas, input, select, summary)";
   /** These controls are the content of the run, so they move with the playhead. */
-  const CONTENT = ".hits *, .acts *, .feed li *";
+  const CONTENT = ".hits *, .acts *, .invitation *, .feed li *";
 
   const places = new WeakMap();
   /** The actions that each figure offered in the last frame. */

@@ -83,6 +83,7 @@ mod scenario_sliders;
 mod sequences;
 mod share;
 mod shrink;
+mod side_panel;
 mod sketches;
 mod small_figures;
 mod smoke;

@@ -162,7 +162,7 @@ fn a_solved_task_lists_the_changes_and_its_progress_and_link_persist() {
     assert_eq!(reader.count(".tasks .done, a.replay:not([hidden])"), 0);
     reader.press_named("Leave the tasks");
     assert!(!reader.is_shown(".task"));
-    reader.wait_for_text(".try:focus", "Try it");
+    reader.wait_for_text(".try:focus", "task");
 }
 
 #[test]

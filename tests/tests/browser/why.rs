@@ -9,7 +9,7 @@ const PROOF: &str = "cap/?mode=ap&pace=manual&clients=2&part=none&sync=0&lat=20m
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_verdict_is_traced_to_its_cause_and_the_link_reopens_the_causes() {
     let reader = Reader::on_desktop(PROOF);
-    reader.wait_for_text(".try", "Try it");
+    reader.wait_for_text(".try", "task");
     reader.press('W');
     reader.wait_for_text(".causes", "An operation of c2 ends");
     reader.press_named("Show the cause");
@@ -40,7 +40,7 @@ fn an_unknown_target_is_reported_and_a_replica_menu_shows_causes() {
 fn packets_and_deliveries_have_causes_too() {
     for (page, cause) in [("hol/?t=1", "TCP."), ("bivalence/?t=9", "sends a message to p")] {
         let reader = Reader::on_desktop(page);
-        reader.wait_for_text(".try", "Try it");
+        reader.wait_for_text(".try", "task");
         reader.press('W');
         reader.wait_for_text(".causes", "earlier events");
         reader.press_named("Show the cause");

@@ -351,13 +351,17 @@ export class Stage {
     });
   }
 
-  /** Shows a button for each action on the whole figure. Only the first is outside "More settings", unless a cure takes its place. */
+  /**
+   * Shows a button for each action on the whole figure. Most are under "More settings". An embedded figure shows the first
+   * beside its controls, unless a cure takes its place, and a page shows only the way back to a map.
+   */
   showActs() {
-    const { notes, panel } = this.figure;
+    const { notes, panel, page } = this.figure;
     const actions = this.actions();
     // A task may need any action, and the matches of a search are actions too.
     const showsAll = this.showsAllActions || notes?.tasks?.isActive || this.deeds.querySelector("input")?.value;
-    const count = showsAll ? actions.length : Number(panel.headline.cure.hidden);
+    const showsFirst = page ? actions[0]?.id === "return-to-map" : panel.headline.cure.hidden;
+    const count = showsAll ? actions.length : Number(showsFirst);
     const buttons = {
       key: ({ action }) => `${action.kind} ${action.code}`,
       make: ({ action }) => button("", () => this.figure.act(action)),

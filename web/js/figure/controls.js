@@ -6,7 +6,7 @@ import { Origin } from "./origin.js";
 import { isShown, writeRaw } from "./parameters.js";
 import { PictureControls } from "./picture-controls.js";
 import { SettingsList } from "./settings-list.js";
-import { scaleOf, shareOf } from "./slider-scale.js";
+import { endingAt, scaleOf, shareOf } from "./slider-scale.js";
 import { lengthOf, tr } from "../i18n.js";
 
 /** The number of visible controls that fit beside the picture at their full height. */
@@ -45,6 +45,8 @@ export class Controls {
 
   #list = new SettingsList();
 
+  #networkTitle = h("p.network-title", {}, tr("The network"));
+
   /** @param {Figure} figure */
   constructor(figure) {
     this.figure = figure;
@@ -61,6 +63,8 @@ export class Controls {
     );
     /** The controls that are always visible. */
     this.el = h("div.controls");
+    /** The place of a page's line "Try", below the diagram's own controls. */
+    this.invitationSlot = h("div.invitation-slot");
     /** The controls under "More settings". */
     this.more = this.#list.el;
     this.more.append(this.end, this.help);
@@ -84,9 +88,19 @@ export class Controls {
     this.#chosen = ids;
     const drawn = this.#showsMainPicture ? this.pictured.ids : [];
     const visible = this.#rowsOf(ids ?? this.figure.entry.controls.filter((id) => !drawn.includes(id)));
-    this.el.replaceChildren(...visible.map(({ el }) => el));
+    this.el.replaceChildren(...this.#inParts(visible));
     this.#list.fill(this.rows.filter((row) => !visible.includes(row)));
     if (this.values) this.show(this.values);
+  }
+
+  /** @param {any[]} rows the visible rows. A page's side panel puts the diagram's own first, and the network's under a title. */
+  #inParts(rows) {
+    const { page, guide, entry } = this.figure;
+    if (!page || guide?.isFramed) return rows.map(({ el }) => el);
+    const ids = Object.values(entry.slider_names).flat();
+    const network = rows.filter(({ spec, range }) => range && ids.includes(spec.id));
+    const own = rows.filter((row) => !network.includes(row));
+    return [...own.map(({ el }) => el), this.invitationSlot, this.#networkTitle, ...network.map(({ el }) => el)];
   }
 
   /** @param {Record<string, string>} helps the help texts by parameter id, with backticks around link syntax */
@@ -130,7 +144,8 @@ export class Controls {
   /** A number: a range and a field that shows the value with its unit and takes a typed one. */
   amount(row) {
     const { spec } = row;
-    let scale = scaleOf(spec);
+    // An author may narrow the slider, and the other settings may end it earlier.
+    let [offered, end, scale] = [spec, spec.max, scaleOf(spec)];
     const raw = () => scale.valueAt(Number(range.value));
     const range = h("input", { type: "range", id: row.id, ...scale.ends });
     const field = h("input", { type: "text", autocomplete: "off", "aria-label": tr("{label}, typed", { label: spec.label }) });
@@ -147,10 +162,8 @@ export class Controls {
     field.addEventListener("focus", () => field.select());
     row.range = range;
     row.share = () => shareOf(spec, raw());
-    row.setRange = (offered) => {
-      scale = scaleOf(offered);
-      Object.assign(range, scale.ends);
-      shown = "";
+    row.setRange = (narrowed) => {
+      [offered, end] = [narrowed, null];
       row.put(this.values[this.rows.indexOf(row)]);
     };
     let longest = 0;
@@ -164,6 +177,10 @@ export class Controls {
     };
     if (spec.kind === "count") field.addEventListener("input", () => field.value.length <= String(spec.max).length && fit());
     row.put = (value) => {
+      if (value.max !== end) {
+        [end, shown, scale] = [value.max, "", scaleOf(endingAt(offered, spec, value))];
+        Object.assign(range, scale.ends);
+      }
       const at = scale.positionOf(value.raw);
       // Neighbouring stops can round to one value. An arrow key could not pass them if the thumb moved back.
       slide(range, shown === value.text && raw() === value.raw ? Number(range.value) : at);

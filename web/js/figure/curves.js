@@ -4,6 +4,8 @@ import { Sampler } from "../workers/sampler.js";
 import { asset } from "../site/addresses.js";
 import { Chart } from "./chart.js";
 import { lateStyles } from "./late-styles.js";
+import { button, show } from "./shell.js";
+import { tr } from "../i18n.js";
 import { Link } from "../link.js";
 
 /** @import { SampledRun } from "../../types/page.d.ts" */
@@ -42,6 +44,8 @@ export class Curves {
   #sizes = new ResizeObserver(() => this.#findShown());
   #resumeTimer = 0;
   #redrawTimer = 0;
+  /** The button with which a page's reader asks for the chart. */
+  #opener = button(tr("Chart of many runs"), () => this.#toggleChart(), null, "button.link.chart-opener");
 
   /** @param {Figure} figure */
   constructor(figure) {
@@ -53,7 +57,7 @@ export class Curves {
     for (const slider of this.#sliders) {
       for (const type of ["input", "change", "click"]) slider.el.addEventListener(type, () => this.#activate(slider));
       for (const type of ["input", "change"]) {
-        slider.el.addEventListener(type, () => this.#shown.includes(slider.spec.id) && this.#addChart());
+        slider.el.addEventListener(type, () => this.#shown.includes(slider.spec.id) && this.#offerChart());
       }
       slider.range.addEventListener("input", () => this.#drag(slider));
       this.#sizes.observe(slider.range);
@@ -62,6 +66,22 @@ export class Curves {
     if (!figure.page) this.#addChart();
     figure.until.signal.addEventListener("abort", () => this.#sizes.disconnect());
     figure.addEventListener("report", () => this.#follow());
+  }
+
+  /** Follows a slider's move with the chart, or with the button that opens it. */
+  #offerChart() {
+    const { chartSlot, entry, page, stage } = this.#figure;
+    if (!page || entry.page_has_chart) return this.#addChart();
+    if (chartSlot.hidden || this.#opener.isConnected) return;
+    this.#opener.ariaExpanded = "false";
+    stage.deeds.prepend(this.#opener);
+  }
+
+  #toggleChart() {
+    const opens = this.#opener.ariaExpanded === "false";
+    this.#opener.ariaExpanded = String(opens);
+    if (this.#chart) show(this.#chart.el, opens);
+    else this.#addChart();
   }
 
   /** Puts the chart into its place, unless it is there already or the figure has no chart. */

@@ -117,8 +117,8 @@ export class Figure extends EventTarget {
     /** The last row of the side panel. */
     this.footer = h("div.sections", {}, this.more);
     /** The place of the chart of many runs. */
-    this.chartSlot = h("div.chart-slot", { hidden: !hasChart || !this.entry.charted || (page && !this.entry.page_has_chart) });
-    this.stage.deeds.prepend(this.panel.headline.cure);
+    this.chartSlot = h("div.chart-slot", { hidden: !hasChart || !this.entry.charted });
+    if (!page) this.stage.deeds.prepend(this.panel.headline.cure);
     this.side = h("div.side", {}, this.panel.headline.el, this.controls.el, this.chartSlot, this.stage.deeds, this.footer);
     /** The row under the caption, with the playback bar and the button that starts the guide. */
     this.playbackRow = h("div.playback", {}, this.transport.el, this.guide.starter);

@@ -21,11 +21,13 @@ export class HeadlineBox {
    * @param {(cure: Cure) => void} apply changes the settings as a cure says
    */
   constructor(explain, apply) {
-    /** The button of the cure. While it is offered, it is the panel's one action. */
+    /** The button of an embedded figure's cure. While it is offered, it is the panel's one action. */
     this.cure = button("", () => this.#cure && apply(this.#cure), null, "button.cure");
     this.cure.hidden = true;
     this.symbol = h("i", { "aria-hidden": "true" });
     this.title = h("b");
+    /** The technical term below the plain title. */
+    this.term = h("span.technical");
     /** The result's sentence in the box, which only a small figure and a printed page show. */
     this.sentence = h("span");
     /** The same sentence under the picture. It can appear there without moving a control. */
@@ -36,8 +38,7 @@ export class HeadlineBox {
       "div.headline",
       { role: "group", "aria-label": tr("Result") },
       this.symbol,
-      this.title,
-      this.why,
+      h("div.lines", {}, this.title, h("small", {}, this.term, this.why)),
       h("p.sentence", {}, this.sentence),
     );
     this.el.dataset.see = "result";
@@ -53,11 +54,12 @@ export class HeadlineBox {
   }
 
   /** @param {Headline} headline */
-  show({ tone, title, sentence, verdict }) {
+  show({ tone, title, plain, term, sentence, verdict }) {
     this.verdict = verdict;
     this.el.dataset.tone = tone;
     text(this.symbol, SYMBOLS[tone]);
-    text(this.title, title);
+    text(this.title, plain ?? title);
+    text(this.term, plain ? title : (term ?? ""));
     for (const el of [this.sentence, this.summary]) text(el, sentence);
     this.offerReason(this.#hasReason);
   }

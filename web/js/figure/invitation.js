@@ -1,90 +1,118 @@
-// The button in a page's picture that invites the reader to act, such as "Click to read". It does what it says.
+// The line "Try: …" of a diagram's page. It does what it says, and its object in the picture has a ring.
 
 import { choicesFor } from "./choices.js";
-import { attribute, button, show, text } from "./shell.js";
-import { byPointer } from "../i18n.js";
+import { adjustParameter, button, h, onFirstClick, show, text } from "./shell.js";
+import { Suggestions } from "./suggestions.js";
+import { tr } from "../i18n.js";
 import { Link } from "../link.js";
 
 /** @import { Hit, Invitation } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
+/** @import { Suggestion } from "./suggestions.js" */
 
-/** The distance beyond the tip of the button's arrow at which its object is looked for, in pixels of the scene. */
-const DEPTH = 3;
+/** An object whose sides differ by less than this factor gets a round ring. */
+const ROUND_RATIO = 1.25;
 
-export class InvitationButton {
+export class InvitationLine {
   #figure;
-  /** @type {Invitation | undefined} the lesson's invitation, until the reader first clicks in the picture */
-  #first;
-  /** @type {Hit | null | undefined} the object that the arrow points at */
-  #object = null;
-  /** @type {HTMLButtonElement} */
-  #el = button("", () => this.#accept(), null, "button.invitation");
+  #suggestions;
+  /** @type {Suggestion | undefined} */
+  #offer;
+  /** The run in which the offer was chosen. */
+  #run = "";
+  #button = button(
+    "",
+    onFirstClick(() => this.#accept()),
+    null,
+    "button.link",
+  );
+  #el = h("p.invitation", {}, h("span", {}, tr("Try:")), " ", this.#button);
+  #ring = h("div.invitation-ring", { hidden: true });
 
   /** @param {Figure} figure @param {Invitation | undefined} first the lesson's invitation */
   constructor(figure, first) {
     const { stage, until } = figure;
     this.#figure = figure;
-    this.#first = first;
-    this.#el.hidden = true;
-    // The picture would start a drag, and capture the pointer.
-    this.#el.addEventListener("pointerdown", (event) => event.stopPropagation());
-    stage.tip.before(this.#el);
+    this.#suggestions = new Suggestions(figure, first);
+    stage.hits.before(this.#ring);
     // The stage repaints in its own observer, which is older and therefore runs first.
     const size = new ResizeObserver(() => this.#update());
     size.observe(stage.area);
     until.signal.addEventListener("abort", () => size.disconnect());
     figure.addEventListener("report", () => this.#update());
-    stage.area.addEventListener("click", () => {
-      if (!figure.guide.isFramed) this.#first = undefined;
-      this.#update();
-    });
-  }
-
-  /**
-   * The invitation of a step that has played, or the lesson's in the first example's opening picture. In another run or
-   * at another moment, the action may not be possible.
-   */
-  get #invitation() {
-    const { guide, stage, replay, playing, asked, plain, moment, examples } = this.#figure;
-    if (playing || replay.isDue || asked || guide.el.hidden) return undefined;
-    if (guide.isFramed) return moment === guide.step?.at ? guide.step.invitation : undefined;
-    const [{ link, at }] = examples[0].steps;
-    return plain === link && moment === at && !guide.guiding && stage.view === 0 ? this.#first : undefined;
   }
 
   #update() {
-    const [figure, el, invitation] = [this.#figure, this.#el, this.#invitation];
-    if (!invitation) return show(el, false);
-    const label = byPointer(invitation.text, invitation.touch || invitation.text);
-    const place = figure.call("invitation", invitation.target, label) ?? [];
-    // A step's caption may ask for the action, so its button appears even if its object has no room for it.
-    show(el, place.length > 0 || Boolean(figure.guide.isFramed && invitation.does));
-    text(el, label);
-    el.classList.toggle("unplaced", !place.length);
-    if (!place.length) return el.removeAttribute("style");
-    const [x, y, width, arrowX, arrowY, tipX, tipY] = place;
-    const [dx, dy] = [tipX - arrowX, tipY - arrowY];
-    const reach = Math.hypot(dx, dy);
-    el.style.setProperty("--angle", `${Math.atan2(dy, dx)}rad`);
-    const lengths = { left: x, top: y, width, "--arrow-x": arrowX - x, "--arrow-y": arrowY - y, "--reach": reach };
-    for (const [name, length] of Object.entries(lengths)) el.style.setProperty(name, `${length}px`);
-    this.#object = figure.call("hit", tipX + (DEPTH * dx) / reach, tipY + (DEPTH * dy) / reach, true);
-    attribute(el, "aria-description", this.#object?.label ?? "");
+    const figure = this.#figure;
+    const { guide, controls, replay, playing, plain, moment, asked, stage } = figure;
+    const [isResting, { isFramed, step }] = [!playing && !replay.isDue, guide];
+    if (!figure.player) return;
+    // The line stays the same while a run plays.
+    if (isFramed) this.#offer = step?.invitation && { text: step.invitation.text, invitation: step.invitation };
+    else if (isResting || plain !== this.#run) this.#offer = this.#suggestions.next();
+    this.#run = isFramed ? "" : plain;
+    const offer = this.#offer;
+    // A step's line keeps its place until the step has played.
+    const isOffered = Boolean(offer) && (!isFramed || (isResting && moment === step?.at));
+    if (!isOffered && this.#button.matches(":focus")) guide.starter.focus({ preventScroll: true });
+    const place = isFramed ? guide.caption.words.parentNode : controls.invitationSlot;
+    if (this.#el.parentNode !== place) place.append(this.#el);
+    text(this.#button, offer?.text ?? "");
+    show(this.#el, Boolean(offer));
+    this.#el.classList.toggle("reserved", !isOffered);
+    this.#showRing(isOffered && isResting && !asked && (isFramed || stage.view === 0) ? this.#object : undefined);
+  }
+
+  /** @returns {Hit | undefined} the first object that has the offer's target, or whose target starts with its fields */
+  get #object() {
+    const wanted = this.#offer?.invitation?.target;
+    return wanted ? this.#figure.call("objects")?.find(({ target }) => `${target}:`.startsWith(`${wanted}:`)) : undefined;
+  }
+
+  /** @param {Hit | undefined} object */
+  #showRing(object) {
+    show(this.#ring, Boolean(object));
+    if (!object) return;
+    const [{ x, y, w, h: tall }, { width, height }] = [object, this.#figure.stage];
+    const shares = { left: x / width, top: y / height, width: w / width, height: tall / height };
+    for (const [name, share] of Object.entries(shares)) this.#ring.style.setProperty(name, `${100 * share}%`);
+    this.#ring.classList.toggle("round", Math.max(w, tall) < ROUND_RATIO * Math.min(w, tall) && w < width / 6);
   }
 
   #accept() {
-    const [figure, invitation] = [this.#figure, this.#invitation];
-    if (!invitation) return;
-    const { does, target } = invitation;
-    // The button is about to disappear.
-    (figure.transport.el.hidden ? figure.guide.starter : figure.transport.play).focus({ preventScroll: true });
-    if (does && !does.includes("=")) return intervene(figure, does);
-    if (does) figure.act({ kind: "set", code: does });
-    else if (choicesFor(figure, target).some(({ direct }) => direct)) figure.stage.pick(target);
-    else if (this.#object) figure.stage.open(figure.stage.inWindow(this.#object));
+    const [figure, offer] = [this.#figure, this.#offer];
+    if (!offer) return;
+    const { invitation, settings, action } = offer;
+    this.#suggestions.complete(offer);
+    figure.replay.skip();
+    if (invitation) this.#follow(invitation);
+    else if (settings) setControls(figure, settings);
+    else if (action) figure.act(action);
+    else figure.notes?.tasks?.startNext();
     // A change of a slider would only offer its replay.
     if (figure.replay.isOffered && !figure.still) figure.replay.playToResult();
   }
+
+  /** @param {Invitation} invitation */
+  #follow({ does, target }) {
+    const [figure, object] = [this.#figure, this.#object];
+    const settings = does.includes("=") ? Link.of("", does).entries : [];
+    const isControl = settings.length === 1 && figure.entry.specs.some(({ id }) => id === settings[0][0]);
+    if (isControl) setControls(figure, settings);
+    else if (settings.length) figure.act({ kind: "set", code: does });
+    else if (does) intervene(figure, does);
+    else if (choicesFor(figure, object?.target ?? target).some(({ direct }) => direct)) figure.stage.pick(object?.target ?? target);
+    else if (object) figure.stage.open(figure.stage.inWindow(object));
+  }
+}
+
+/**
+ * Moves controls as one gesture, so that one Undo takes them all back.
+ * @param {Figure} figure
+ * @param {[string, string][]} settings
+ */
+function setControls(figure, settings) {
+  for (const [id, value] of settings) adjustParameter(figure, id, value, settings);
 }
 
 /**

@@ -3,7 +3,7 @@
 
 import { Edits } from "./edits.js";
 import { GuideFrame } from "./guide-frame.js";
-import { InvitationButton } from "./invitation.js";
+import { InvitationLine } from "./invitation.js";
 import { pressed } from "./keys.js";
 import { offerPanels } from "./offers.js";
 import { lateStyles } from "./late-styles.js";
@@ -67,7 +67,7 @@ export class Notes {
     if (!this.figure.page) return;
     this.tasks = new Tasks(this.figure, tasks);
     this.figure.guide.setFrame(new GuideFrame(this.figure));
-    new InvitationButton(this.figure, invitation);
+    new InvitationLine(this.figure, invitation);
     if (search) this.makeSearch(search);
     this.addTexts(texts);
     this.mine.after(new Feed(this.figure).el, fold(tr("Tools: stories, sweeps and counterexamples"), this.tools));

@@ -8,6 +8,8 @@ export function arrangeForPage(figure) {
   figure.root.classList.add("on-page");
   // Nothing in a picture suggests that the reader can draw in it.
   if (figure.entry.gesture === "loop") figure.voice.showHint();
+  // The button that opens the chart stays in its place.
+  figure.stage.deeds.after(figure.chartSlot);
   pinOnPhone(figure);
   followHeight(figure, figure.root);
 }

@@ -7,7 +7,7 @@ const CONTROLS_HEIGHT = 140;
 const NARROW = 620;
 
 /** @param {import("./figure.js").Figure} figure */
-export function pinOnPhone({ root, stage, panel, chartSlot, until }) {
+export function pinOnPhone({ root, stage, panel, until }) {
   const { el: headline, summary } = panel.headline;
   const parts = [stage.pin, stage.tabs.el, headline];
   const measure = () => {
@@ -20,7 +20,7 @@ export function pinOnPhone({ root, stage, panel, chartSlot, until }) {
   const placeSummary = () => {
     const isNarrow = root.offsetWidth < NARROW;
     if (isNarrow !== stage.pin.contains(summary)) return;
-    if (isNarrow) chartSlot.before(summary);
+    if (isNarrow) stage.deeds.before(summary);
     else stage.pin.append(summary);
   };
   placeSummary();

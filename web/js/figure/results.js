@@ -22,13 +22,13 @@ export class Results {
   }
 
   /**
-   * Shows the finding in the caption, and its cure as the panel's action.
+   * Shows the finding in the caption, and its cure as an embedded figure's action. A page offers it in the line "Try".
    * @param {Report} report
    */
   #explain({ note, caption, explanation, scenario }) {
     const { guide, panel, controls, page, touched } = this.#figure;
     // A step's caption does not mention the cure, and an untouched embedded figure keeps its author's buttons.
-    const cure = guide.step || !(page || touched) ? undefined : explanation?.cure;
+    const cure = guide.step || page || !touched ? undefined : explanation?.cure;
     // An element shows the deviation in the place of its author's caption.
     const deviation = (page && scenario?.deviation) || "";
     const words = sentences(...[note ?? "", deviation, caption ?? explanation?.cause ?? ""].filter(Boolean));
@@ -52,7 +52,7 @@ export class Results {
       stage.tabs.offer(figure.call("offered_views"));
       this.#report = report;
       this.#explain(report);
-      panel.headline.showAside(report.earlier_result, report.unchanged, report.harmless_faults);
+      panel.headline.showAside(report.network_effect, report.earlier_result, report.unchanged, report.harmless_faults);
       notes?.colors.show(report.values ?? []);
       notes?.tasks?.follow(report);
       transport.moments.showPartitions(report.marks);

@@ -2,7 +2,7 @@
 // loaded beside it or later takes from here what it shares with the figure, so that there is one of each.
 
 export { addressedLink, currentPanel, fragment, packed, permalink } from "./address.js";
-export { setPhrase } from "./changes.js";
+export { adjustParameter, setPhrase } from "./changes.js";
 export * from "./dom.js";
 export { Figure } from "./figure.js";
 export * from "./fragment.js";

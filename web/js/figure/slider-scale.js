@@ -21,6 +21,14 @@ const MOST_STEPS = 100;
 /** @param {Range} range @returns {Scale} */
 export const scaleOf = (range) => (range.scale === "log" ? logScale(range) : linearScale(range));
 
+/**
+ * Returns a range without the values that the other settings rule out.
+ * @param {Range} range the parameter's range, or an author's
+ * @param {Range} spec the parameter's range
+ * @param {{ max: number }} value the parameter's value, with the end that the other settings allow
+ */
+export const endingAt = (range, spec, { max }) => (max < spec.max ? { ...range, max: within(range, max) } : range);
+
 /** @param {Range} range @param {number} value */
 const within = ({ min, max }, value) => Math.min(Math.max(value, min), max);
 

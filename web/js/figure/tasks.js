@@ -207,7 +207,7 @@ export class Tasks {
     const [done, all] = [this.#tasks.filter(({ id }) => completed.has(id)).length, this.#tasks.length];
     const label = done
       ? tr(["{done} of {count} task done", "{done} of {count} tasks done"], { done, count: all })
-      : tr(["Try it: {count} task", "Try it: {count} tasks"], { count: all });
+      : tr(["{count} task", "{count} tasks"], { count: all });
     text(this.#opener, label);
   }
 }
