@@ -88,6 +88,7 @@ fn pictures_match_the_golden_files() {
         ("without-leader", "latency?level=abd&in=dub.sin.tyo&eps=50ms", Time::s(8)),
         ("leaves", "pacelc?store=sloppy", Time::s(7)),
         ("frontier", "frontier?net=continents&runs=2", Time::s(3)),
+        ("frontier-quorums", "frontier?store=quorums", Time::ms(1_250)),
         ("frontier-load", "frontier?net=continents&runs=2&x=write&y=load", Time::s(3)),
         ("silence", "partitions?on=all&way=both&loss=10%&show=belief", Time::s(8)),
     ];

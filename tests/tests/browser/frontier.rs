@@ -38,7 +38,7 @@ fn designs_appear_incrementally_and_a_click_selects_one() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn workers_match_the_native_measurements() {
-    let reader = Reader::without_motion("frontier/?net=continents&runs=2");
+    let reader = Reader::without_motion("frontier/?v=1&net=continents&runs=2");
     let link = "frontier?v=1&net=continents&runs=2";
     let script = "const [base, link, units] = arguments; \
                   const { Job } = await imported(base, 'job.js'); \

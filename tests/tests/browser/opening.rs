@@ -55,9 +55,9 @@ fn a_finished_poster_stays_while_precomputed_results_are_downloaded() {
     let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
     let reader = Reader::blank(&BrowserConfig { reduced_motion: true, ..config });
     reader.before_each_page(WATCH);
-    // `frontier` needs auxiliary runs. The story's result is the opposite of that of the page's example.
+    // `latency` needs auxiliary runs. The story's result is the opposite of that of the page's example.
     let story = story_path("cap?mode=cp&part=none&len=2s");
-    for page in ["frontier/", "frontier/?embed", &story] {
+    for page in ["latency/", "latency/?embed", &story] {
         reader.open(&format!("{}{page}", site::url()));
         reader.wait_for("the live picture", "return exposed.size > 0");
         reader.wait_for_frames();

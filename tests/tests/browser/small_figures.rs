@@ -188,7 +188,7 @@ fn playback_controls_fit_below_the_picture_at_any_width() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_untouched_small_figure_downloads_the_runs_that_its_picture_needs() {
     let browser = open_host_page(
-        "<bivalent-figure src='frontier?panes=summary&t=3' transport=none></bivalent-figure>",
+        "<bivalent-figure src='latency?panes=summary' transport=none></bivalent-figure>",
     );
     wait_for_live_figures(&browser, 1);
     browser.wait_for(

@@ -74,7 +74,7 @@ fn look_at_every_opening(url: &str) {
     let reader = new_reader();
     reader.before_each_page(WATCH_FIRST_PICTURE);
     for entry in suite::runs::selected() {
-        // The default run of `frontier` has thousands of designs, far more than its page's start.
+        // The search of `frontier` has thousands of designs, whereas its page's start has 25.
         let query = if entry.id == "frontier" { "?v=1&t=3" } else { "" };
         reader.open(&format!("{url}{}/{query}", entry.id));
         let look = reader.wait_for(&format!("the picture of {}", entry.id), "return window.look");

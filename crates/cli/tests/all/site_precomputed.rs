@@ -11,7 +11,7 @@ fn open(link: &str) -> Figure {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn an_untouched_page_needs_no_auxiliary_runs_and_shows_the_live_results() {
-    for id in sampling::cases(["pacelc", "latency", "frontier"], 1) {
+    for id in sampling::cases(["pacelc", "latency"], 1) {
         let link = &lessons::of(id).first_example().link;
         let (mut page, mut live) = (open(link), open(link));
         let precomputed = Precomputed::of(page.entry());

@@ -15,7 +15,6 @@ fn the_chart_of_every_opening_names_its_hidden_faults() {
     for entry in selected().into_iter().filter(|entry| entry.sampler.is_some()) {
         let expected: &[&str] = match entry.id {
             "cap" | "guardian" | "modes" | "pacelc" | "quorums" => &[PARTITIONS],
-            "frontier" => &["the loss of one region"],
             "hol" => &["dropped messages"],
             "partitions" => &["scheduled crashes", "network faults"],
             _ => &[],
@@ -37,6 +36,7 @@ fn a_fault_is_named_only_if_the_sample_has_it_and_no_slider_shows_it() {
         ("cap?part=none&ev=d5@0.1", &[]),
         ("quorums?pace=manual&n=3&w=3", &[PARTITIONS]),
         ("frontier?part=minority&ev=xA@1", &[]),
+        ("frontier?y=lost", &["the loss of one region"]),
         ("modes?system=server", &["network faults"]),
         ("partitions?kind=healthy", &["scheduled crashes"]),
     ] {

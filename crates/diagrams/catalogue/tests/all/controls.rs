@@ -170,8 +170,8 @@ fn checked_move(figure: &mut Figure, change: &Move) -> (Vec<String>, Option<Stri
 
 fn walk_problems(entry: &Entry, walk: &[Move]) -> Vec<String> {
     let mut figure = opening(entry.id);
-    // The opening measures each design in several runs, which would take too long here.
-    if entry.id == "frontier" {
+    // The search measures each design in several runs, which would take too long here.
+    if entry.id == "frontier" && walk[0].0 == "store" && walk[0].1 != "quorums" {
         figure.adjust("runs", "1");
     }
     let mut problems = Vec::new();

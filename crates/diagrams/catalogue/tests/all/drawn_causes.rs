@@ -67,9 +67,9 @@ fn a_limit_that_does_not_apply_forces_no_choice() {
 }
 
 #[test]
-fn the_start_of_the_frontier_stays_legible_with_all_designs_measured() {
-    for changes in [&[][..], &[("store", "one")], &[("y", "write")]] {
-        let (mut figure, _) = changed("frontier", changes);
+fn the_search_of_the_frontier_stays_legible_with_all_designs_measured() {
+    for changes in [[("store", "lease")], [("store", "one")], [("y", "lost")]] {
+        let (mut figure, _) = changed("frontier", &changes);
         crate::helpers::finish(&mut figure);
         assert_none(&[picture_problems(&mut figure, 0), label_problems(&mut figure)].concat());
     }

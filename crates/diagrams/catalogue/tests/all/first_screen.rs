@@ -1,6 +1,6 @@
 //! The rules for a diagram's page: its tabs, visible controls and a short result.
 
-use crate::helpers::{amount, assert_none, finish, open, selected, visible_controls};
+use crate::helpers::{assert_none, finish, open, selected, visible_controls};
 use crate::lessons;
 use figure::{Figure, Frame, Headline, PaneTab, Tone};
 use params::{Kind, Link, Spec};
@@ -157,10 +157,6 @@ fn an_untouched_page_has_a_result_that_each_visible_control_affects() {
                 drop(figure.set_param(id, &value));
             }
             while figure.work(10_000) {}
-            // The main run loses no region, so the failure rate needs the first design's own runs.
-            while entry.id == "frontier" && amount(&figure, "tried") < 1.0 {
-                figure.work_auxiliary(10_000);
-            }
             figure.seek(example.at);
             (draw(&mut figure, 0, SIZES[0]).items, figure.report().headline)
         };

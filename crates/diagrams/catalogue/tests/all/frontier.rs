@@ -1,4 +1,4 @@
-//! The designs of the `frontier` diagram, and their measurement in work items.
+//! The designs of the search in the `frontier` diagram, and their measurement in work items.
 
 use crate::helpers::status;
 use crate::lessons;
@@ -11,6 +11,10 @@ use scene::Scene;
 
 fn entry() -> &'static Entry {
     ENTRIES.iter().find(|entry| entry.id == "frontier").expect("the diagram")
+}
+
+fn search_example() -> &'static lessons::Example {
+    lessons::of("frontier").example("outage").expect("the example")
 }
 
 fn opened(link: &str) -> Figure {
@@ -60,7 +64,7 @@ fn a_read_of_an_unfinished_write_is_not_stale() {
 
 #[test]
 fn more_loss_and_more_crashes_do_not_lower_the_failure_rate() {
-    let start = &lessons::of("frontier").first_example().link;
+    let start = &search_example().link;
     for (slider, values) in
         [("crash", ["0", "1", "3", "6"]), ("loss", ["0%", "0.1%", "0.4%", "1%"])]
     {
@@ -427,8 +431,8 @@ fn corner_count(link: &str) -> usize {
 }
 
 #[test]
-fn the_page_starts_on_a_frontier_with_at_least_three_corners() {
-    let link = lessons::full("frontier");
+fn the_outage_example_has_a_frontier_with_at_least_three_corners() {
+    let link = search_example().link.clone();
     assert!(corner_count(&link) >= 3);
     assert!(corner_count(&format!("{link}&seed=100")) >= 3, "the corners depend on the seed");
     assert!(corner_count(&link.replace("y=lost", "y=write")) < 3);
@@ -437,10 +441,8 @@ fn the_page_starts_on_a_frontier_with_at_least_three_corners() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn the_ends_of_the_fault_sliders_keep_a_frontier() {
-    let opening = &lessons::of("frontier").first_example().link;
-    let faults =
-        catalogue::frontier::ENTRY.specs.iter().filter(|it| ["loss", "crash"].contains(&it.id));
-    for spec in faults {
+    let opening = &search_example().link;
+    for spec in entry().short_sliders {
         let mut figure = opened(&format!("{opening}&{}={}", spec.id, spec.text(spec.max)));
         assert_eq!(status(&finish(&mut figure), "frontier"), VerdictStatus::Unknown);
         assert!(region(&main_picture(&mut figure), "unbeaten").is_some(), "{}", spec.id);
@@ -450,7 +452,7 @@ fn the_ends_of_the_fault_sliders_keep_a_frontier() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn a_label_is_nearest_to_its_own_mark() {
-    let mut figure = opened(&lessons::of("frontier").first_example().link);
+    let mut figure = opened(&format!("{}&panes=chart,stage", search_example().link));
     finish(&mut figure);
     for size in [(640.0, 400.0), (720.0, 400.0), (820.0, 420.0), (902.0, 460.0), (1200.0, 600.0)] {
         let scene = crate::first_screen::draw(&mut figure, 0, size);

@@ -1,17 +1,67 @@
 //! The causes that `frontier` states.
 
 use crate::agreeing_texts::picture;
-use crate::cause_claims::check_causes;
+use crate::cause_claims::{Claim, check_causes};
 use crate::cluster_causes::confirms;
 use crate::helpers::{finish, measured, open};
 use crate::random_runs::bounded_run;
-use figure::{Action, Figure};
+use figure::{Action, Figure, TraceEvent, TraceKind};
+use machine::Time;
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn the_trace_confirms_every_cause() {
-    let extra = ["frontier?part=minority", "frontier?store=log&ev=xA@3"];
-    check_causes("frontier", &extra, &["no-leader"], &[confirms]);
+    let extra = [
+        "frontier?part=minority",
+        "frontier?store=log&ev=xA@3",
+        "frontier?store=quorums&w=2&r=3",
+        "frontier?store=quorums&seed=9&loss=10%",
+        "frontier?store=quorums&seed=9&crash=60",
+    ];
+    let kinds = ["no-leader", "better-design", "quorums-disjoint", "message-lost"];
+    check_causes("frontier", &extra, &kinds, &[confirms_quorums, confirms]);
+}
+
+/// Confirms the causes that the 25 quorum sizes state.
+fn confirms_quorums(claim: &Claim<'_>) -> Option<bool> {
+    claim.figure.param_value("store").filter(|store| store == "quorums")?;
+    let count = |kind, from: &str, to: &str| {
+        let is_link =
+            |it: &&TraceEvent| it.message.as_ref().is_some_and(|it| it.from == from && it.to == to);
+        claim
+            .past()
+            .iter()
+            .filter(|it| it.kind == kind && it.at >= Time::s(1))
+            .filter(is_link)
+            .count()
+    };
+    Some(match claim.cause.kind.id() {
+        "better-design" => {
+            let scale = claim.figure.param_value("scale")?;
+            let link = format!("frontier?store=quorums&scale={scale}&{}", claim.field("design"));
+            let better = crate::helpers::run(&link);
+            let [[read, write], own] = [&better, claim.figure].map(latencies);
+            better.report().headline.title == "On the frontier"
+                && (read <= own[0] && write <= own[1] && read + write < own[0] + own[1])
+        }
+        "quorums-disjoint" => {
+            let [readers, writers] = ["peers", "write-quorum"].map(|it| claim.field(it));
+            let have_replied = |members: &str, to| {
+                members.split(',').all(|it| it == to || count(TraceKind::Arrived, it, to) > 0)
+            };
+            have_replied(readers, "E")
+                && have_replied(writers, "A")
+                && readers.split(',').all(|it| !writers.contains(it))
+        }
+        "message-lost" => {
+            let is_loss = |it: &TraceEvent| {
+                it.kind == TraceKind::Lost && it.at.to_string() == claim.field("at")
+            };
+            let requests = [("c1", "A"), ("c2", "E")].map(|it| count(TraceKind::Sent, it.0, it.1));
+            claim.past().iter().any(is_loss) && requests.iter().any(|it| *it > 1)
+        }
+        _ => return None,
+    })
 }
 
 /// Returns the slowest read and the slowest write of the figure's own design.

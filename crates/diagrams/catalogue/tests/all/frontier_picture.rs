@@ -1,17 +1,24 @@
-//! The maps of the `frontier` diagram, and the request that ties them to its chart.
+//! The maps of the search in `frontier`, and the request that ties them to its chart.
 
 use crate::agreeing_texts::picture;
 use crate::first_screen::{SIZES, draw, draw_tabs, picture_problems};
-use crate::helpers::{amount, assert_none, finish, opening, run};
+use crate::helpers::{amount, assert_none, finish, run};
 use crate::resting::label_problems;
 use figure::{Figure, Frame};
 use machine::Time;
 use scene::metrics::text_width;
 use scene::{Color, Item, Playback, Point, Rect, Scene, Target};
 
+/// Opens a search without measuring its designs.
+fn opening() -> Figure {
+    let mut figure =
+        run("frontier?y=lost&net=continents&users=iad.dub.lon&in=iad.sea.dub&lead=sea");
+    figure.seek(Time::s(3));
+    figure
+}
+
 fn start() -> Figure {
-    let mut figure = opening("frontier");
-    figure.set_panes("").expect("the default panes");
+    let mut figure = opening();
     finish(&mut figure);
     figure.seek(Time::s(3));
     figure
@@ -83,7 +90,7 @@ fn pointing_at_a_dot_shows_its_placement() {
 
 #[test]
 fn a_lost_read_stays_marked_at_the_result() {
-    let mut figure = opening("frontier");
+    let mut figure = opening();
     figure.adjust("loss", "0.5%");
     let has_cross =
         |figure: &mut Figure| draw(figure, 0, SIZES[0]).hits.iter().any(|hit| hit.symbol == "lost");
@@ -146,7 +153,7 @@ fn the_summary_names_its_bound_and_moves_the_design_with_the_latency() {
 
 #[test]
 fn the_caption_reports_that_the_diamond_omits_a_late_timeout() {
-    let mut figure = opening("frontier");
+    let mut figure = opening();
     figure.adjust("loss", "0.5%");
     while figure.report().explanation.is_none() && figure.work_auxiliary(100_000) {}
     assert!(picture(&mut figure, "designs").contains("no answer after 1"));
@@ -194,5 +201,14 @@ fn each_name_among_all_designs_is_nearest_to_its_own_mark() {
             "{name}: {}",
             nearest.label
         );
+    }
+}
+
+#[test]
+fn each_pane_of_the_search_is_legible() {
+    let mut figure = start();
+    for panes in ["chart", "stage", "rival", "summary", "chart,stage"] {
+        figure.set_panes(panes).expect("known panes");
+        assert_none(&picture_problems(&mut figure, 0));
     }
 }

@@ -59,6 +59,7 @@ mod four_voters;
 mod frontier;
 mod frontier_causes;
 mod frontier_picture;
+mod frontier_quorums;
 mod ghosts;
 mod guarantees;
 mod guarantees_causes;

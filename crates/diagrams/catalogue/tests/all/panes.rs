@@ -174,7 +174,8 @@ fn a_printed_summary_has_no_result_as_its_title() {
         let mut figure = start(entry, "", None);
         let title = figure.report().headline.title;
         let options = PrintOptions { size: (900.0, 560.0), has_title: true, ..Default::default() };
-        for (panes, is_titled) in [("", true), (SUMMARY, false)] {
+        let has_other_panes = figure.panes().iter().any(|pane| pane.id != SUMMARY);
+        for (panes, is_titled) in [("", has_other_panes), (SUMMARY, false)] {
             figure.set_panes(panes).expect("known panes");
             let text = all_text(&print_scene(&mut figure, &options));
             assert_eq!(text.contains(&*title), is_titled, "{}: {text}", entry.id);
@@ -205,7 +206,12 @@ fn each_label_id_changes_the_summary() {
     let mut problems = Vec::new();
     for entry in with_panes() {
         let (mut figure, words) = renamed_summary(entry, "");
-        let text = all_text(&draw(&mut figure, 0, PAGE_SIZES[0]));
+        let mut text = all_text(&draw(&mut figure, 0, PAGE_SIZES[0]));
+        // Only the summary of the search lists real systems.
+        if entry.id == "frontier" {
+            figure.adjust("store", "lease");
+            text += &all_text(&draw(&mut figure, 0, PAGE_SIZES[0]));
+        }
         let missing = entry.labels.iter().zip(words).filter(|(_, word)| !text.contains(word));
         problems.extend(missing.map(|(it, _)| format!("{}: {} has no effect", entry.id, it.id)));
     }

@@ -12,7 +12,7 @@ use i18n::tr;
 use machine::{NodeSet, Time};
 use scene::number;
 use sim::LossReason;
-use store_kit::cluster::{ClientOperation, ClusterReport};
+use store_kit::cluster::{ClientOperation, ClusterReport, LoggedMessage, ids};
 
 /// The latency below which a read completes the task `fast-read`.
 const FAST_READ: Time = Time::ms(30);
@@ -47,13 +47,13 @@ pub struct QuorumOutcome {
     read: Time,
     /// True if the story's latest request is the write.
     is_writing: bool,
-    /// The number of replicas that both requests have counted.
-    shared: usize,
+    /// The replicas that the write and the read have counted.
+    writers: NodeSet,
+    readers: NodeSet,
     /// The time of one message between the clients' regions, if the whole story has taken less.
     beaten_bound: Option<Time>,
-    /// The reason for the first lost message of the request that the sentence is about, if that
-    /// request was retried.
-    loss: Option<LossReason>,
+    /// The first lost message of the request that the sentence is about, if that request was retried.
+    loss: Option<LoggedMessage>,
     has_random_faults: bool,
     moment: Option<Time>,
     clients: Vec<scene::Target>,
@@ -94,7 +94,10 @@ impl QuorumOutcome {
         let retried = late.filter(|it| report.request(it).attempts().count() > 1);
         let loss = retried.and_then(|request| {
             let ended = report.record.messages.ended_during(request.invoked, now);
-            ended.filter(|it| it.operation == Some(request.id)).find_map(|it| it.loss)
+            ended
+                .filter(|it| it.operation == Some(request.id))
+                .find(|it| it.loss.is_some())
+                .copied()
         });
         let overlapping = grid.frontier().find(|it| it.sizes.write == design.sizes.write);
         Self {
@@ -104,7 +107,8 @@ impl QuorumOutcome {
             write,
             read,
             is_writing: story.read.is_none(),
-            shared: writers.intersection(readers).len(),
+            writers,
+            readers,
             beaten_bound: Some(grid.bound).filter(is_faster),
             loss,
             has_random_faults: params.values.has_random_faults(),
@@ -165,9 +169,28 @@ impl QuorumOutcome {
         }
     }
 
+    /// Returns the recorded cause that the caption states.
+    fn fact(&self) -> Option<Fact> {
+        Some(match self.finding {
+            Finding::Stale if self.writers.intersection(self.readers).is_empty() => {
+                Fact::new(FactKind::QuorumsDisjoint)
+                    .with("peers", ids(self.readers))
+                    .with("write-quorum", ids(self.writers))
+            }
+            Finding::Delayed | Finding::Unanswered => {
+                let lost = self.loss?;
+                Fact::new(FactKind::MessageLost).with("at", lost.due)
+            }
+            Finding::Behind(better) => {
+                Fact::new(FactKind::BetterDesign).with("design", better.sizes.query())
+            }
+            _ => return None,
+        })
+    }
+
     /// Returns the caption, which gives the finding's cause.
     fn cause(&self) -> String {
-        let sentence = self.sentence();
+        let (sentence, shared) = (self.sentence(), self.writers.intersection(self.readers).len());
         match (self.finding, self.beaten_bound) {
             (Finding::Stale, Some(bound)) => tr!(
                 "The read had to be stale. Both requests together took {total}, but one message \
@@ -175,11 +198,11 @@ impl QuorumOutcome {
                 total = duration(self.write + self.read),
                 bound = duration(bound)
             ),
-            (Finding::Stale, None) if self.shared == 0 => {
+            (Finding::Stale, None) if shared == 0 => {
                 sentences(tr!("The write and the read share no replica."), &sentence)
             }
             (Finding::Delayed | Finding::Unanswered, _) => {
-                let fault = match self.loss {
+                let fault = match self.loss.and_then(|it| it.loss) {
                     Some(LossReason::Down) => tr!("A replica was down, so the user had to retry."),
                     Some(_) => tr!("A message was lost, so the user had to retry."),
                     None => "",
@@ -190,15 +213,14 @@ impl QuorumOutcome {
                 tr!("This read saw the write by chance."),
                 tr!("Without faults, the quorums of this design do not overlap."),
             ),
-            (Finding::Behind(_), _) if self.shared > 1 => {
+            (Finding::Behind(_), _) if shared > 1 => {
                 let overlap = tr!(
                     "The write and the read share {shared} replicas, but one is enough to see the \
-                     write.",
-                    shared = self.shared
+                     write."
                 );
                 sentences(&overlap, &sentence)
             }
-            (Finding::OnFrontier, _) if self.shared == 1 => {
+            (Finding::OnFrontier, _) if shared == 1 => {
                 tr!("The write and the read share exactly one replica. A faster write now needs a \
                  slower read, and a faster read a slower write.")
                 .to_owned()
@@ -248,7 +270,7 @@ impl Outcome for QuorumOutcome {
     fn reason(&self) -> Option<Reason> {
         let (text, own) = (self.cause(), FrontierTarget::UserDesign.into());
         let clients = self.clients.clone();
-        Some(match self.finding {
+        let reason = match self.finding {
             Finding::Pending => return None,
             Finding::Unanswered => Reason::new("request-timed-out", text, clients),
             Finding::Stale => Reason::new("stale-read", text, clients),
@@ -256,11 +278,11 @@ impl Outcome for QuorumOutcome {
             Finding::Delayed => Reason::new("request-delayed", text, clients),
             Finding::Behind(better) => {
                 let targets = vec![own, FrontierTarget::Design(better.sizes.number()).into()];
-                let fact = Fact::new(FactKind::BetterDesign).with("design", better.sizes.query());
-                Reason::new("behind-frontier", text, targets).stating(fact)
+                Reason::new("behind-frontier", text, targets)
             }
             Finding::OnFrontier => Reason::new("on-frontier", text, vec![own]),
-        })
+        };
+        Some(self.fact().into_iter().fold(reason, Reason::stating))
     }
 
     fn explanation(&self) -> Option<Explanation> {
