@@ -96,8 +96,11 @@ pub fn draw(
     chart.draw_axes();
     chart.name_regions();
     chart.draw_designs();
-    chart.name_points();
+    // The names of the two ends keep their places when the diamond moves.
+    chart.name_points(true);
     chart.draw_own(&own, report);
+    chart.plot.avoid_texts(chart.scene);
+    chart.name_points(false);
 }
 
 impl Chart<'_> {
@@ -252,11 +255,13 @@ impl Chart<'_> {
         }
     }
 
-    fn name_points(&mut self) {
+    /// Names the two ends of the frontier, or else its inner points.
+    fn name_points(&mut self, are_ends: bool) {
         let style = self.note.color(Color::Ink);
         for (index, (design, label)) in self.grid.frontier().zip(&POINTS).enumerate() {
             let is_end = index == 0 || index == POINTS.len() - 1;
-            if label.renamed(self.scene).is_some() || (is_end && !self.is_small) {
+            let is_shown = label.renamed(self.scene).is_some() || (is_end && !self.is_small);
+            if is_shown && is_end == are_ends {
                 let (name, at) = (label.shown(self.scene), self.position(design));
                 let toward = if index == 0 { UP_RIGHT } else { RIGHT };
                 draw_callout(self.scene, &mut self.plot, &[(&name, style)], &[at], toward);

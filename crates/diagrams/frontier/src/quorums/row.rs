@@ -58,7 +58,6 @@ pub fn draw(
         Rect { x, w: side, ..body }.centered(width, body.h.min(CLIENT_HEIGHT_MAX))
     };
     let clients = [(WRITER, room(body.x)), (READER, room(columns.right()))];
-    Row { context, report, replicas, clients }.draw(scene);
     let sites = context.params.texts.sites();
     for (index, region) in sites.servers.iter().map(|it| &sites.matrix.regions()[*it]).enumerate() {
         // The last name is the longest, and has free room to its right.
@@ -66,6 +65,7 @@ pub fn draw(
         let at = Point::new(replicas.column(index).center().x + shift, names.center().y + 1.0);
         first_fit(scene, area, at, &[region.label(), &region.id.to_uppercase()], style);
     }
+    Row { context, report, replicas, clients }.draw(scene);
 }
 
 /// Writes the wait of a request. A short one runs in whole milliseconds, so that its unit stays.
@@ -106,7 +106,14 @@ impl Row<'_> {
             is_blocked: &|from, to| snapshot.blocked_links.is_blocked(from, to),
             changed_at: report.record.connectivity_at(report.now).at,
             messages: self.transits(),
-            token: &|id| context.monitor.message_token(context.run, id),
+            token: &|id| {
+                let mut token = context.monitor.message_token(context.run, id);
+                // Among small replicas, a token with a text would look like one more.
+                if !self.has_room_for_words() {
+                    token.text.clear();
+                }
+                token
+            },
             names_partition: false,
             is_main_run: true,
             play: context.play,
@@ -120,7 +127,7 @@ impl Row<'_> {
         network.draw_along(Some(&routes), scene, &mut |_| {});
     }
 
-    /// Returns the replicas without their letters, and the clients with their stopwatches.
+    /// Returns the replicas, and the clients with their stopwatches.
     fn actors(&self) -> Vec<Actor> {
         let (monitor, run) = (&*self.context.monitor, self.context.run);
         let mut actors = self.replicas.actors(monitor, run, NodeSet::default());
@@ -130,7 +137,10 @@ impl Row<'_> {
             actor.label = attributes(&[&actor.label, city]);
             match &mut actor.body {
                 Body::Node(node) => {
-                    node.captions.clear();
+                    // Only the sentences about the reader's interventions use the letters.
+                    if figure::run::Run::inputs(run).is_empty() {
+                        node.captions.clear();
+                    }
                     node.was_down &= self.has_room_for_words();
                 }
                 Body::Client(client) => {
