@@ -52,7 +52,7 @@ mod text_alternative;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{Entry, LegendSymbol, Offer, PasteBox, View, concat_legends};
+use figure::{Entry, Figure, LegendSymbol, Offer, PasteBox, View, concat_legends};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 use store_kit::geography;
@@ -86,7 +86,7 @@ views! {
         const "Each dot is one simulated design, and the best designs form the yellow frontier. \
                No number is a measurement of a real system."
     )),
-    Map => geography::MAP_VIEW,
+    Map => View { tab: false, ..geography::MAP_VIEW },
     Messages => geography::MESSAGES_VIEW,
     AllDesigns => View::new("products", tr!(const "All designs")).timeless().about(tr!(
         const "Green dots are designs that are not linearizable: their reads can be stale. \
@@ -95,11 +95,17 @@ views! {
 }
 
 const OFFERS: &[Offer] = &[
+    Offer::new("map", tr!(const "The regions, where you can move a replica")).when(is_search),
     Offer::new("products", tr!(const "Also the designs that allow stale reads"))
         .when_wide()
-        .when(|figure| figure.param_value("store").as_deref() != Some(params::QUORUMS.1)),
+        .when(is_search),
     Offer::new("runs", tr!(const "Read latency at each value of a slider")),
 ];
+
+fn is_search(figure: &Figure) -> bool {
+    let (id, value) = params::QUORUMS;
+    figure.param_value(id).is_some_and(|store| store != value)
+}
 
 const OWN_SYMBOLS: [LegendSymbol; draw::SYMBOLS.len() + quorums::SYMBOLS.len()] =
     concat_legends(draw::SYMBOLS, quorums::SYMBOLS);

@@ -197,7 +197,7 @@ fn a_diagram_has_at_most_three_tabs() {
         ("partitions", &["Faults", "Suspicions"]),
         ("evidence-cost", &["Yearly cost", "Real systems"]),
         ("layers", &["Overview", "Full map"]),
-        ("frontier", &["Frontier", "Map"]),
+        ("frontier", &["Frontier"]),
     ];
     for entry in selected() {
         let others = entry.tabs().skip(1).filter(|view| view.tab);
