@@ -2,6 +2,7 @@
 
 import { button, h, show, text } from "./dom.js";
 import { tr } from "../i18n.js";
+import { sentences } from "../sentences.js";
 
 /** @import { Cure, Headline, Tone } from "../../types/page.d.ts" */
 
@@ -66,7 +67,7 @@ export class HeadlineBox {
 
   /** @param {(string | undefined)[]} remarks the effects of the reader's change, which share the line of the result's sentence */
   showAside(...remarks) {
-    const aside = remarks.filter(Boolean).join(" · ");
+    const aside = sentences(...remarks.flatMap((remark) => remark || []));
     if (aside) this.summary.dataset.aside = aside;
     else delete this.summary.dataset.aside;
   }

@@ -1,5 +1,6 @@
 // Brings everything around the picture up to date with the playhead.
 
+import { attribute } from "./dom.js";
 import { sentences } from "../sentences.js";
 
 /** @import { Report } from "../../types/page.d.ts" */
@@ -42,6 +43,19 @@ export class Results {
     });
   }
 
+  /**
+   * Shows the effects of the reader's change below the caption. On a phone, the line for them follows the controls, so the
+   * network's effect joins the caption, which stays in view.
+   * @param {Report} report
+   */
+  #showEffects({ network_effect, harmless_faults, unchanged, earlier_result }) {
+    const { controls, guide, panel, side } = this.#figure;
+    const joinsCaption = side.contains(panel.headline.summary) && !guide.guiding;
+    const network = sentences(...[network_effect ?? "", harmless_faults ?? ""].filter(Boolean));
+    panel.headline.showAside(joinsCaption ? "" : network, unchanged, earlier_result);
+    controls.free(() => attribute(guide.caption.words, "data-aside", joinsCaption ? network : ""));
+  }
+
   /** @param {number} time the time of the current frame, in milliseconds */
   update(time) {
     const figure = this.#figure;
@@ -52,7 +66,7 @@ export class Results {
       stage.tabs.offer(figure.call("offered_views"));
       this.#report = report;
       this.#explain(report);
-      panel.headline.showAside(report.network_effect, report.earlier_result, report.unchanged, report.harmless_faults);
+      this.#showEffects(report);
       notes?.colors.show(report.values ?? []);
       notes?.tasks?.follow(report);
       transport.moments.showPartitions(report.marks);
