@@ -82,6 +82,7 @@ export class Curves {
     this.#opener.ariaExpanded = String(opens);
     if (this.#chart) show(this.#chart.el, opens);
     else this.#addChart();
+    if (opens) requestAnimationFrame(() => this.#figure.chartSlot.scrollIntoView({ block: "nearest" }));
   }
 
   /** Puts the chart into its place, unless it is there already or the figure has no chart. */
