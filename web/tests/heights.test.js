@@ -35,8 +35,8 @@ test("the panes of a start do not replace the sketch of a bare figure, but those
 });
 
 test("a bare figure reserves the height of its start's panes", () => {
-  const [id, { "": start }] = Object.entries(EXAMPLES).find(([id, it]) => SKETCHES[id]?.keepsMainPicture && it[""].stack?.[0] > 400);
-  assert.equal(reserved({ src: id, view: null })[0], start.stack[0]);
+  const [id, { "": start }] = Object.entries(EXAMPLES).find(([, it]) => it[""].stack?.[0] > 400);
+  assert.equal(reserved({ src: id, view: "main" })[0], start.stack[0]);
 });
 
 test("a diagram without a sketch reserves the height of its main picture", () => {

@@ -175,8 +175,8 @@ async function runSnippets(figure, base) {
   const run = figure.stage.panes.portable(here);
   const { isFramed, openingPanes } = figure.guide;
   let start = new Link(permalink(figure, false));
-  // The start opens without the guide, so it has the page's own panes. Only an empty value removes those of an example.
-  if (isFramed) start = start.with({ panes: openingPanes || (start.has("example") ? "" : null) });
+  // The start opens without the guide, so it lacks the panes of the step.
+  if (isFramed) start = start.with({ panes: openingPanes || null });
   const problem = figure.call("fits_in_link") ? "" : tooLarge();
   // An embed without a story cannot carry an author's translation.
   const tag = figure.language?.folder.slice(0, -1);

@@ -85,7 +85,7 @@ fn illegible_texts(scene: &Scene) -> Vec<String> {
     outside.chain(others).chain(scene.validate().err()).collect()
 }
 
-/// Returns the problems of each pane alone, of the start's panes, of the default ones, and of all.
+/// Returns the problems of each pane alone, of the default ones, and of all.
 fn legibility_problems(allows_truncation: bool) -> Vec<String> {
     let mut problems = Vec::new();
     let mut check = |figure: &mut Figure, ids: &str| {
@@ -101,7 +101,7 @@ fn legibility_problems(allows_truncation: bool) -> Vec<String> {
     for entry in with_panes() {
         let mut figure = start(entry, "", None);
         let available: Vec<_> = figure.pane_choices().iter().map(|it| it.id).collect();
-        for ids in [figure.link(false).panes, String::new(), available.join(",")] {
+        for ids in [String::new(), available.join(",")] {
             check(&mut figure, &ids);
         }
         for pane in entry.panes {

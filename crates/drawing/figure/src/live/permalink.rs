@@ -42,21 +42,18 @@ impl Figure {
         short.filter(|short| short.query().len() < link.query().len()).unwrap_or(link)
     }
 
+    /// A start has no key `panes`, so the link keeps its own.
     fn relative_to_start(&self, link: &Link) -> Option<Link> {
         let is_full = link.version == Version::Second && link.example.is_none();
         let example = self.entry.examples.first().filter(|_| is_full)?;
         let start = example.run();
-        let (is_same_script, has_same_panes) =
-            (link.ev == start.ev, example.has_panes(&link.panes));
         // A scenario's text belongs to the link's own script.
-        let inherits_script = is_same_script && link.scenario.is_none();
+        let inherits_script = link.ev == start.ev && link.scenario.is_none();
         Some(Link {
             example: Some(example.id.to_owned()),
             pairs: self.differences(&start, link)?,
             ev: if inherits_script { String::new() } else { link.ev.clone() },
             has_empty_ev: !inherits_script && link.ev.is_empty(),
-            panes: if has_same_panes { String::new() } else { link.panes.clone() },
-            has_empty_panes: !has_same_panes && link.panes.is_empty(),
             ..link.clone()
         })
     }
