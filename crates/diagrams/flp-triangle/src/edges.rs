@@ -83,7 +83,7 @@ impl EdgeRun {
             processes: nodes.iter().map(|node| Process::of(report.run, node)).collect(),
             finding: Finding::of(report),
             losses: report.record().random_losses(report.now),
-            is_outside_model: report.outside_model().is_some(),
+            is_outside_model: report.exceeds_theorem(),
             has_voters: voters::rule(report.params).is_some(),
         }
     }

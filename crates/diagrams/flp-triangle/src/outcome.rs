@@ -347,8 +347,11 @@ impl Outcome for TriangleOutcome<'_> {
             }
             Progress::AllCrashed => headline_without_survivors(),
             Progress::Stalled | Progress::NoMajority => {
-                let term =
-                    if note.is_some() { tr!("Outside FLP's model") } else { tr!("No consensus") };
+                let term = if self.report.exceeds_theorem() {
+                    tr!("Outside FLP's model")
+                } else {
+                    tr!("No consensus")
+                };
                 Headline::new(Tone::Measured, tr!("Stalled"), sentence).termed(term)
             }
             Progress::OutOfTime => {

@@ -106,6 +106,11 @@ impl<'a> ReportInput<'a> {
         }
     }
 
+    /// Returns true if the run has had a loss or a second crash, which FLP's model excludes.
+    pub fn exceeds_theorem(&self) -> bool {
+        self.record().random_losses(self.now) > 0 || self.record().down_at(self.now).len() > 1
+    }
+
     /// Returns true if message loss or crashes void the protocol's guarantees.
     /// Unlike [`Self::outside_model`], it also counts faults that have not struck yet.
     pub fn voids_guarantees(&self) -> bool {

@@ -107,6 +107,12 @@ fn a_stall_after_message_loss_is_called_outside_the_model() {
 }
 
 #[test]
+fn one_crash_is_within_the_model_even_if_it_stalls_the_protocol() {
+    let result = run("flp-triangle?voters=on&give=crash&crashes=1").report().headline;
+    assert_eq!(result.lines(), ("Stalled", Some("No consensus")));
+}
+
+#[test]
 fn the_card_below_the_triangle_claims_no_guarantee_outside_the_model() {
     let (possible, void) = ("all three: possible", "No guarantee");
     for (query, shown, absent) in [
