@@ -99,15 +99,15 @@ params! {
     /// The FLP triangle.
     pub struct Params {
         /// Messages and steps can take any time, and processes have no clocks. When off, the protocol may use timeouts.
-        "async" asynchrony: Switch = true, label "asynchrony", when ("protocol", "auto"), group "Properties";
+        "async" asynchrony: Switch = true, label "asynchrony", when ("protocol", "auto"), group "Properties", advanced;
         /// One process may crash at any time. When off, the protocol assumes that no process crashes.
         "crash" crash: Switch = true, label "crash tolerance", when ("protocol", "auto"), group "Properties";
         /// A process's actions depend only on its input and the messages it receives. When off, it may toss coins.
         "det" deterministic: Switch = true, label "determinism", when ("protocol", "auto"), group "Properties";
         /// No two processes decide differently (agreement), and the decided value was proposed (validity).
-        "safe" safety: Switch = true, label "safety", when ("protocol", "auto"), group "Properties";
+        "safe" safety: Switch = true, label "safety", when ("protocol", "auto"), group "Properties", advanced;
         /// Every process that does not crash eventually decides (termination).
-        "live" termination: Switch = true, label "liveness", when ("protocol", "auto"), group "Properties";
+        "live" termination: Switch = true, label "liveness", when ("protocol", "auto"), group "Properties", advanced;
         /// The timing guarantee that replaces asynchrony.
         "time" timing: Choice(Timing) = Timing::Partial, label "bounded delays", when ("async", "off"), group "Properties", idle WITH_VOTERS;
         /// The part of safety that is given up.
