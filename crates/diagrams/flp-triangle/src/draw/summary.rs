@@ -125,8 +125,10 @@ pub fn draw(picture: &Picture<'_>, scene: &mut Scene) {
     let w = (area.w * 0.21).max(92.0);
     let h = text.heading.font.line_height() + line + size.padding + 2.0;
     let base = area.bottom() - size.height(false, false) / 2.0 - h / 2.0;
+    // A chosen card may reach up beside the top corner.
+    let top = w.min(area.w - 2.0 * size.widths[1] - 4.0);
     let boxes = [
-        Rect::new(area.center().x - w / 2.0, area.y, w, h),
+        Rect::new(area.center().x - top / 2.0, area.y, top, h),
         Rect::new(area.x, base, w, h),
         Rect::new(area.right() - w, base, w, h),
     ];
@@ -226,7 +228,7 @@ impl Summary<'_> {
     /// Draws the verdict on keeping all three corners. Its conditions are in `footer`, if that has room.
     fn draw_middle(&self, scene: &mut Scene, footer: Rect) {
         let (text, CardSize { line, row, .. }) = (scene.typography(), self.size);
-        let (left, right) = (self.card(2, 0.0).right() + 4.0, self.card(1, 0.0).x - 4.0);
+        let (left, right) = (self.card(2, 0.0).right() + 3.0, self.card(1, 0.0).x - 3.0);
         let bottom = self.cards_bottom;
         let lines = |bottom: f32, count: f32| {
             Rect::new(left, bottom - count * line, right - left, count * line)
