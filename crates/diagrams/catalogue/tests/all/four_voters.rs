@@ -1,7 +1,7 @@
 //! The four voters on the pages `bivalence` and `flp-triangle`.
 
 use crate::agreeing_texts::after_change;
-use crate::first_screen::{PAGE_SIZES, draw};
+use crate::first_screen::{PAGE_SIZES, draw, pane_ids};
 use crate::helpers::{amount, finish, intervene, labels, open, opening, run, violated};
 use crate::helpers::{texts, word_count};
 use crate::lessons;
@@ -127,6 +127,14 @@ fn each_edge_of_the_triangle_edits_the_rule_and_the_other_choices_name_their_pro
         let drawn = texts(&draw(&mut figure, 0, DESKTOP));
         assert!(drawn.iter().any(|it| it == heading), "{drawn:?}");
     }
+}
+
+#[test]
+fn a_phone_opens_on_the_tree_and_a_desktop_on_both_pictures() {
+    let mut figure = opening("bivalence");
+    figure.offer_other_panes(true);
+    let panes = PAGE_SIZES.map(|size| pane_ids(&draw(&mut figure, 0, size)));
+    assert_eq!(panes, ["stage,summary", "summary"]);
 }
 
 #[test]
