@@ -297,7 +297,16 @@ impl TripNarrator<'_> {
             }
         };
         let cue = Cue::new(CueKind::StaleRead, trip.ended, text).named(tr!("stale read"));
-        Some(cue.about([ChainTarget::Row(Axis::Recency as u8)]).outcome())
+        Some(
+            cue.about([self.recency_lane().unwrap_or(ChainTarget::Service(trip.service))])
+                .outcome(),
+        )
+    }
+
+    /// Returns the lane of recency, if the chain weakens that guarantee.
+    fn recency_lane(&self) -> Option<ChainTarget> {
+        let (whole, axis) = (self.graph.compose(0), Axis::Recency);
+        (whole.vector[axis] < whole.offered[axis]).then_some(ChainTarget::Row(axis as u8))
     }
 
     /// Returns the caption of an answered read. `is_store_fresh` is true if the store is never
@@ -353,8 +362,8 @@ impl TripNarrator<'_> {
             tr!("{client} read a value that had been overwritten at least {age} earlier.")
         };
         let targets =
-            [ChainTarget::Service(self.trip.service), ChainTarget::Row(Axis::Recency as u8)];
-        let reason = Reason::new("stale-read", text, targets.map(Into::into).to_vec());
+            [ChainTarget::Service(self.trip.service)].into_iter().chain(self.recency_lane());
+        let reason = Reason::new("stale-read", text, targets.map(Into::into).collect());
         reason.because(self.stale_cause()).because(self.other_replica_cause())
     }
 
