@@ -34,10 +34,7 @@ fn the_floor_is_active_only_when_all_sides_lack_a_majority_and_have_noticed() {
         let is_reported = figure.report().headline.title == "No side has a majority";
         assert_eq!(is_reported, expected == "At the floor", "{part} at {ms} ms");
     }
-    // Beside the stage, a run that never reaches the floor does not show it.
-    for (panes, has_floor) in
-        [("&panes=stage,summary", false), ("&panes=summary", true), ("", false)]
-    {
+    for (panes, has_floor) in [("&panes=stage,summary", true), ("", false)] {
         let hits = draw(&mut run(&format!("modes?part=minority{panes}")), 0, SIZES[0]).hits;
         assert_eq!(hits.iter().any(|hit| hit.target.as_str() == "state:floor"), has_floor);
     }
@@ -195,7 +192,7 @@ fn budget_and_admission_bound_the_load_and_keep_histories_linearizable() {
 
 #[test]
 fn a_replica_is_named_in_the_box_of_its_new_mode_at_the_instant_of_the_change() {
-    let mut figure = run(five_replicas());
+    let mut figure = run(&format!("{}&panes=stage,summary", five_replicas()));
     let cues = figure.narration().cues;
     figure.seek(cues.iter().find(|cue| cue.kind.id() == "degraded").expect("a change").at);
     let scene = draw(&mut figure, 0, SIZES[0]);

@@ -88,7 +88,7 @@ impl Timeline<'_> {
         let wordings = if ongoing.is_some() {
             vec![tr!("{name} has not noticed for {delay}"), tr!("unaware for {delay}")]
         } else if detected.is_some() {
-            vec![tr!("{name} took {delay} to notice"), tr!("{delay} to notice")]
+            vec![tr!("{name} took {delay} to notice"), tr!("{delay} to notice"), delay]
         } else if period.is_cut_off() {
             vec![tr!("unaware for {delay}")]
         } else {
