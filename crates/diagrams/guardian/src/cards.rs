@@ -38,8 +38,8 @@ const ORDER: [(usize, &str); 5] = [
 /// The smallest width of a row of cards, and the width from which its text is larger.
 const ROW_WIDTH_MIN: f32 = 600.0;
 const LARGE_WIDTH_MIN: f32 = 800.0;
-/// The room for a heading in the list.
-const HEADING_WIDTH: f32 = 80.0;
+/// The room for the mark of a violation.
+const MARK_WIDTH: f32 = 20.0;
 
 /// The chain of the main run at the playhead.
 pub struct Cards<'a> {
@@ -99,6 +99,11 @@ impl Cards<'_> {
         };
         let text = TextStyle::new(if is_large { 15.0 } else { 13.0 });
         let style = if is_row { text.middle() } else { text };
+        let widths = ORDER.map(|(link, heading)| {
+            let margin = if link == INVARIANT { MARK_WIDTH + 4.0 } else { 8.0 };
+            text_width(translate(heading), style.bold().font) + margin
+        });
+        let heading_width = widths.into_iter().fold(0.0, f32::max);
         for (position, ((link, heading), rect)) in ORDER.into_iter().zip(rects).enumerate() {
             let (color, radius) = (self.color(link), if is_row { 10.0 } else { 5.0 });
             let is_valid = matches!(color, Color::Green | Color::Cyan);
@@ -108,12 +113,15 @@ impl Cards<'_> {
                 true => rect
                     .inset(if is_large { 8.0 } else { 4.0 }, 6.0)
                     .rows([Fixed(22.0), Share(1.0)], 0.0),
-                false => rect.inset(6.0, 0.0).columns([Fixed(HEADING_WIDTH), Share(1.0)], 0.0),
+                false => rect.inset(6.0, 0.0).columns([Fixed(heading_width), Share(1.0)], 0.0),
             };
             let head = scene.fit_text(head, &[translate(heading)], style.bold());
             self.draw_body(link, Body { rect: body, style, is_line: !is_row }, rect, scene);
             if link == INVARIANT {
-                self.mark_violation(Point::new(head.right() + 11.0, head.center().y), scene);
+                self.mark_violation(
+                    Point::new(head.right() + MARK_WIDTH / 2.0 + 1.0, head.center().y),
+                    scene,
+                );
             }
             if let Some(&next) = rects.get(position + 1).filter(|_| is_row) {
                 self.draw_arrow(link, rect, next, scene);

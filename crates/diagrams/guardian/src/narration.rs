@@ -167,7 +167,7 @@ impl<'a> NarratedRun<'a> {
         let is_withheld = self.withheld_write().is_some_and(|it| it.request == Some(operation.id));
         if is_withheld && operation.outcome == Some(Outcome::Unknown) {
             let client = self.report.name(operation.id.client);
-            let text = tr!("{client} gets no answer, so the outcome of its write is unknown.");
+            let text = tr!("{client} gets no answer. The outcome of its write is unknown.");
             return Some(
                 Cue::new(cue.kind, cue.at, text).about(cue.actors).named(cue.name).outcome(),
             );

@@ -17,6 +17,9 @@ use params::Kind;
 use sampling::scaled;
 use scene::{Item, Target};
 
+/// The id of the page's start.
+const START: &str = "missing-evidence";
+
 fn mechanisms() -> impl Iterator<Item = &'static str> {
     let Kind::Choice(mechanisms) = ENTRY.specs[0].kind else { panic!("the mechanism comes first") };
     mechanisms.iter().map(|mechanism| mechanism.id)
@@ -281,11 +284,11 @@ fn diverged_replicas_have_not_caught_up_and_the_reason_names_the_election() {
 #[test]
 fn with_the_mechanism_the_write_has_an_unknown_outcome() {
     let invited = &lessons::of(ENTRY.id).invitation.as_ref().expect("an invitation").does;
-    let cues = run(&format!("guardian?{invited}")).narration().cues;
+    let cues = run(&format!("{}&{invited}", example_link(START))).narration().cues;
     let texts: Vec<_> = cues.iter().map(|it| it.text.replace('\u{a0}', " ")).collect();
     for expected in [
         "A stores x = 2, but needs a majority before it may confirm.",
-        "Client 1 gets no answer, so the outcome of its write is unknown.",
+        "Client 1 gets no answer. The outcome of its write is unknown.",
     ] {
         assert!(texts.iter().any(|it| it == expected), "{texts:?}");
     }

@@ -214,7 +214,7 @@ fn a_line_partitions_wherever_a_loop_does() {
     for (link, code) in [
         (STALE, Some("pB")),
         ("quorums", Some("pA")),
-        ("guardian", Some("pB")),
+        ("guardian", Some("pAE")),
         ("quorums?system=own", None),
     ] {
         let mut figure = open(link);

@@ -1,6 +1,6 @@
 //! The main picture of `guardian`: its cluster, its chain and the other run's ghost.
 
-use super::{SPLIT, attempt, example_link};
+use super::{SPLIT, START, attempt, example_link};
 use crate::agreeing_texts::picture;
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{opening, run};
@@ -77,14 +77,15 @@ fn an_action_that_is_taken_anyway_leaves_a_slot_empty() {
 #[test]
 fn the_evidence_is_green_and_the_action_cyan_only_if_they_are_valid() {
     use Color::{Cyan, Gray, Green, Red};
-    for (link, ms, expected) in [
-        ("guardian", 1_944, [Gray, Red]),
-        ("guardian?on=on", 1_944, [Gray, Gray]),
-        ("guardian?on=on", 470, [Gray, Gray]),
-        ("guardian?on=on", 540, [Green, Cyan]),
-        ("guardian?guard=flush", 1_490, [Gray, Red]),
+    for (id, on, ms, expected) in [
+        (START, "off", 1_944, [Gray, Red]),
+        (START, "on", 1_944, [Gray, Gray]),
+        (START, "on", 470, [Gray, Gray]),
+        (START, "on", 540, [Green, Cyan]),
+        ("flush", "off", 1_490, [Gray, Red]),
     ] {
-        let mut figure = run(link);
+        let link = format!("{}&on={on}", example_link(id));
+        let mut figure = run(&link);
         figure.seek(Time::ms(ms));
         let scene = draw(&mut figure, 0, SIZES[0]);
         let outline = |target| {
@@ -102,7 +103,7 @@ fn the_evidence_is_green_and_the_action_cyan_only_if_they_are_valid() {
 fn an_unconfirmed_write_keeps_its_evidence_at_every_latency() {
     for latency in ["1ms", "21ms", "200ms"] {
         let shown = ["off", "on"].map(|on| {
-            let mut figure = run(&format!("guardian?on={on}"));
+            let mut figure = run(&format!("{}&on={on}", example_link(START)));
             crate::controls::apply(&mut figure, &("lat", latency.to_owned()));
             attempt(&mut figure)
         });
@@ -124,15 +125,16 @@ pub fn ghost(figure: &mut Figure) -> Option<String> {
 
 #[test]
 fn the_other_run_leaves_its_outcome_once_the_runs_differ() {
-    for (link, ms, expected) in [
-        ("guardian", 790, None),
-        ("guardian", 810, Some("If switched on: x = 2 not confirmed")),
-        ("guardian", 1_910, Some("If switched on: x = 2 not confirmed")),
-        ("guardian?on=on", 810, Some("If switched off: A confirms x = 2")),
-        ("guardian?on=on", 1_944, Some("If switched off: a client read a stale value")),
-        ("guardian?guard=flush", 1_490, Some("If switched on: Client 3 gets x = 1")),
+    for (id, on, ms, expected) in [
+        (START, "off", 790, None),
+        (START, "off", 810, Some("If switched on: x = 2 not confirmed")),
+        (START, "off", 1_910, Some("If switched on: x = 2 not confirmed")),
+        (START, "on", 810, Some("If switched off: A confirms x = 2")),
+        (START, "on", 1_944, Some("If switched off: a client read a stale value")),
+        ("flush", "off", 1_490, Some("If switched on: Client 3 gets x = 1")),
     ] {
-        let mut figure = run(link);
+        let link = format!("{}&on={on}", example_link(id));
+        let mut figure = run(&link);
         figure.seek(Time::ms(ms));
         assert_eq!(ghost(&mut figure).as_deref(), expected, "{link} at {ms} ms");
     }
