@@ -211,7 +211,11 @@ impl Chart<'_> {
             rules.iter().find(fits).filter(|_| !is_renamed).map_or("", |it| it).lines().rev()
         {
             line.y -= note.font.line_height();
-            self.scene.fit_text(Rect { h: note.font.line_height(), ..line }, &[text], note);
+            self.scene.fit_text(
+                Rect { w: width, h: note.font.line_height(), ..line },
+                &[text],
+                note,
+            );
         }
         let h = heading.font.line_height() * if is_renamed { 2.0 } else { 1.0 };
         let room = Rect { y: line.y - h, h, ..line };

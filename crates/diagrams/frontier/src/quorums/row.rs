@@ -11,7 +11,7 @@ use diagram_kit::network::{Actor, Body, Network, Role, Transit};
 use diagram_kit::parts::text::{attributes, series};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
-use scene::label::{first_fit, try_fit};
+use scene::label::try_fit;
 use scene::number::duration;
 use scene::{Color, Hit, Point, Rect, Scene, Style, TextStyle};
 use store_kit::cluster::client_box::latest_operation;
@@ -61,9 +61,10 @@ pub fn draw(
     let sites = context.params.texts.sites();
     for (index, region) in sites.servers.iter().map(|it| &sites.matrix.regions()[*it]).enumerate() {
         // The last name is the longest, and has free room to its right.
-        let shift = if is_small && index + 1 == replicas.count { 4.0 } else { 0.0 };
-        let at = Point::new(replicas.column(index).center().x + shift, names.center().y + 1.0);
-        first_fit(scene, area, at, &[region.label(), &region.id.to_uppercase()], style);
+        let extra = if is_small && index + 1 == replicas.count { 10.0 } else { 0.0 };
+        let column = replicas.column(index).inset(1.0, 0.0);
+        let room = Rect { x: column.x, w: column.w + extra, y: names.y + 1.0, ..names };
+        scene.fit_text(room, &[region.label(), &region.id.to_uppercase()], style);
     }
     Row { context, report, replicas, clients }.draw(scene);
 }
