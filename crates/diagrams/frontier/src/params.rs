@@ -155,7 +155,7 @@ params! {
         "len" length: Duration = secs(10), in secs(2)..=secs(60), link secs(600), log, label "run \
          length", group "Run", advanced, unless QUORUMS;
         /// The seed of all random choices.
-        "seed" seed: Seed = 7, label "seed", group "Run";
+        "seed" seed: Seed = 7, label "seed", group "Run", idle &[QUORUMS, ("loss", "0%"), ("crash", "0")];
     }
 }
 
