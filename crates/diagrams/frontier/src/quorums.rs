@@ -106,7 +106,9 @@ pub fn propagate_change(before: &Params, after: &mut Params) {
 
 /// Draws the panes. The summary has the row above the chart, and a view without panes has the chart.
 pub fn draw(context: &DrawContext<'_, Frontier>, grid: &Grid, scene: &mut Scene) {
-    let report = &context.monitor.report(context.run, context.monitor.snapshot().at);
+    // The only view without panes ignores the playhead.
+    let now = if scene.panes.is_empty() { Time::MAX } else { context.monitor.snapshot().at };
+    let report = &context.monitor.report(context.run, now);
     let draw_chart =
         |area, scene: &mut Scene| chart::draw(context.params, grid, report, area, scene);
     if scene.panes.is_empty() {
