@@ -138,7 +138,7 @@ impl QuorumOutcome {
                     | "The read needs {count} replicas." % usize::from(design.sizes.read))
             }
             Finding::Unanswered if self.is_writing => {
-                tr!("The writer gave up after {write}, so the write has an unknown outcome.")
+                tr!("The writer gave up after {write}. The write has an unknown outcome.")
             }
             Finding::Unanswered => tr!("The reader gave up after {read}."),
             Finding::Stale => tr!("The read took {read}, and missed a confirmed write."),
