@@ -108,7 +108,7 @@ async function measure(base, id, modules) {
     await init();
     const player = new Player(id);
     const frames = painted(player, `frame of ${id}`, 0);
-    // Its thousands of designs are measured in a page.
+    // Its start has no auxiliary runs, and its search is measured in a page.
     if (id === "frontier") return frames;
     while (player.computed() < player.end() && player.work(5_000));
     const start = performance.now();

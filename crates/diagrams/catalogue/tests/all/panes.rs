@@ -162,7 +162,7 @@ fn the_key_panes_changes_no_run() {
             (figure.fingerprint().expect("a fingerprint"), figure.hash())
         };
         let whole = identity("");
-        for pane in entry.panes {
+        for pane in open(&example.to_string()).pane_choices() {
             assert_eq!(identity(pane.id), whole, "{}: {}", entry.id, pane.id);
         }
     }
