@@ -174,6 +174,7 @@ impl Attempt {
     /// Returns true if the evidence at `now` is less than the mechanism requires.
     pub fn lacks_evidence(&self, now: Time) -> bool {
         self.count(now) < self.needed
+            || self.lack == Some(Remark::NoTimestamp)
             || self.wait.is_some_and(|wait| self.waited(wait, now) < wait.needed)
     }
 

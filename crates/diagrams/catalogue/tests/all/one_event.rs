@@ -67,6 +67,11 @@ fn guardian_contradiction(figure: &Figure, scene: &Scene) -> Option<String> {
             return Some(format!("{action}, but {write}"));
         }
     }
+    let evidence = &scene.hits.iter().find(|hit| hit.target.as_str() == "evidence")?.label;
+    let is_enough = |n| *evidence == format!("Evidence: {n} of {n} required servers");
+    if action.starts_with("Action: blocked") && (2..=4).any(is_enough) {
+        return Some(format!("{action}, but {evidence}"));
+    }
     let reads = |kind| history.iter().filter(|it| (it.f, it.kind) == (Access::Read, kind)).count();
     if action.ends_with("returns no value")
         && reads(HistoryEventKind::Invoke) == reads(HistoryEventKind::Ok)

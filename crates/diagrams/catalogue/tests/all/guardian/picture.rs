@@ -83,6 +83,7 @@ fn the_evidence_is_green_and_the_action_cyan_only_if_they_are_valid() {
         (START, "on", 470, [Gray, Gray]),
         (START, "on", 540, [Green, Cyan]),
         ("flush", "off", 1_490, [Gray, Red]),
+        ("commit-wait", "on", 101, [Gray, Gray]),
     ] {
         let link = format!("{}&on={on}", example_link(id));
         let mut figure = run(&link);
