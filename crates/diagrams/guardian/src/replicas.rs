@@ -48,11 +48,7 @@ impl ClusterView<'_> {
         let servers = snapshot.all_servers();
         let clients = NodeSet::first(snapshot.nodes.len()).minus(servers);
         let homes: Vec<_> = clients.iter().map(|id| report.home(id)).collect();
-        let mut ring = Ring::new(area, servers.len(), &homes);
-        // This mechanism matters when one client writes at two replicas.
-        if self.main.params.guard == Guard::CommitWait {
-            ring.raise_first_client();
-        }
+        let ring = Ring::new(area, servers.len(), &homes, self.main.params.guard);
         let losses = self.main.episode.losses(report);
         let tags: Vec<Tag> = servers.iter().map(|id| self.tag(id)).collect();
         let was_down =

@@ -2,6 +2,7 @@
 //!
 //! The ring starts at the left and runs clockwise.
 
+use super::params::Guard;
 use diagram_kit::cast::Client;
 use machine::{NodeId, NodeSet};
 use scene::{Point, Rect, TextStyle};
@@ -25,14 +26,20 @@ pub struct Ring {
 }
 
 /// Returns the positions of `count` replicas in the unit square.
-fn corners(count: usize) -> Vec<(f32, f32)> {
+fn corners(count: usize, guard: Guard) -> Vec<(f32, f32)> {
     let on_circle = |index: usize| {
         let turn = (index as f32 + 0.5) / count as f32;
         let (sin, cos) = scene::sin_cos(std::f32::consts::TAU * turn);
         (0.5 - 0.5 * sin, 0.5 + 0.5 * cos)
     };
+    // The first of three replicas keeps away from the one that the mechanism's example cuts off.
+    let first_y = match guard {
+        Guard::ReadIndex => 1.0,
+        Guard::Tombstones | Guard::UpToDate => 0.0,
+        _ => 0.5,
+    };
     match count {
-        3 => vec![(0.0, 0.5), (1.0, 0.0), (1.0, 1.0)],
+        3 => vec![(0.0, first_y), (1.0, 0.0), (1.0, 1.0)],
         4 => vec![(0.0, 1.0), (0.0, 0.0), (1.0, 0.0), (1.0, 1.0)],
         5 => vec![(0.0, 1.0), (0.0, 0.0), (0.64, 0.0), (1.0, 0.4), (0.64, 1.0)],
         _ => (0..count).map(on_circle).collect(),
@@ -41,8 +48,8 @@ fn corners(count: usize) -> Vec<(f32, f32)> {
 
 impl Ring {
     /// Places `count` replicas, and a client beside each of the replicas `homes`.
-    pub fn new(area: Rect, count: usize, homes: &[NodeId]) -> Self {
-        let mut corners = corners(count);
+    pub fn new(area: Rect, count: usize, homes: &[NodeId], guard: Guard) -> Self {
+        let mut corners = corners(count, guard);
         let is_large = area.w >= LARGE_SIZE_MIN.0 && area.h >= LARGE_SIZE_MIN.1;
         // Three replicas above each other leave room for a zigzag between them.
         let radius = (area.h * 0.112).min(((area.h - 68.0) / 6.0).max(13.0));
@@ -80,12 +87,17 @@ impl Ring {
                 (clients[client], top) = (Rect::new(x, y, width, height), y + height);
             }
         }
-        Self { area, centers, radius, clients, is_large }
+        let mut ring = Self { area, centers, radius, clients, is_large };
+        // This mechanism matters when one client writes at two replicas.
+        if guard == Guard::CommitWait {
+            ring.raise_first_client();
+        }
+        ring
     }
 
     /// Moves the first client to the top, if it is alone beside the first of three replicas, so that
     /// its link to the second replica passes no other.
-    pub fn raise_first_client(&mut self) {
+    fn raise_first_client(&mut self) {
         if let ([_, top, _], [first, others @ ..]) = (&self.centers[..], &mut self.clients[..])
             && first.x < top.x
             && others.iter().all(|it| it.x > top.x)
