@@ -43,7 +43,7 @@ fn phone(page: &str) -> Reader {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_open_pane_survives_share_reload_and_back() {
-    let reader = phone("guardian/");
+    let reader = phone("partitions/");
     let first = reader
         .wait_for("the tabs", &format!("return document.querySelector('{OPEN_TAB}')?.textContent"));
     let last = reader.text(".pane-tabs button:last-child");
@@ -62,7 +62,7 @@ fn the_open_pane_survives_share_reload_and_back() {
 
     // The page's own tab returns after the guide.
     reader.press_named("Explain it in");
-    reader.press_named("Step 4 of");
+    reader.press_named("Step 5 of");
     reader.wait_for_text(".pin > .pane-tabs", &last);
     reader.tap(".pane-tabs button:last-child");
     reader.wait_for_text(OPEN_TAB, &last);
