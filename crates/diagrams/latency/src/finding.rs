@@ -214,6 +214,7 @@ impl Outcome for Reads<'_> {
             (Finding::Answered(_, latency), Some(target)) if self.is_single => {
                 kind.with(latency <= target)
             }
+            (Finding::Answered(_, latency), None) if self.is_single => kind.with(latency),
             _ => kind,
         }
     }

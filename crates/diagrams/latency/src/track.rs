@@ -6,6 +6,7 @@
 
 mod messages;
 
+use super::curve::LEVELS;
 use super::diagram::Store;
 use super::params::{ConsistencyLevel, Params};
 use super::race::{self, Race, RacingRead};
@@ -193,6 +194,11 @@ impl Track<'_> {
         let value = racer.and_then(RacingRead::value);
         let wordings = [outcome.as_str(), value.as_deref().unwrap_or(&outcome)];
         scene.fit_text(badge, &wordings, text.middle().color(ink));
+        // Without its bar, the stopwatch stands for the level.
+        if scene.pane(LEVELS).is_none() {
+            let target = LatencyTarget::Strategy(level.id());
+            scene.add_hit(Hit::pointer_only(target, title, name_area.union(badge)));
+        }
     }
 
     /// Draws the land and returns the positions on it. Regions that have no coordinates, or that

@@ -134,6 +134,8 @@ fn the_trace_confirms_every_cause() {
     let mut extra = levels.map(|level| format!("latency?level={level}&{SCRIPT}")).to_vec();
     for settings in [
         "loss=15%",
+        "writes=local&loss=50%&pace=manual&timeout=600ms&tries=5&len=8.259s&seed=20\
+         &ev=ic1-1@0.6,ic1-1@2.06,ic3-0@3.754",
         "level=log&crash=30",
         "level=abd&part=minority&move=on",
         "level=causal&writes=local&part=minority&move=on",

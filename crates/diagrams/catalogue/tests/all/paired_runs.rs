@@ -113,7 +113,7 @@ fn no_read_passes_through_a_paused_replica() {
 
 #[test]
 fn every_level_faces_the_partition() {
-    let mut figure = run(&RACE.replace(",ic3", ",pC@1.099,ic3"));
+    let mut figure = run(&format!("{}&panes=levels", RACE.replace(",ic3", ",pC@1.099,ic3")));
     let hits = hits(&mut figure, "curve", 3_100);
     for level in ["way:bounded", "way:lease", "way:index"] {
         assert!(label(&hits, level).contains("failed"), "{}", label(&hits, level));

@@ -136,7 +136,9 @@ fn a_scripted_opening_keeps_its_result_on_a_worse_network() {
             let slower = (latency.id, latency.text(usual + usual * step / 5));
             for change in [("loss", format!("{step}%")), ("crash", step.to_string()), slower] {
                 let title = moved(entry.id, &[&change]).report().headline.title;
-                if title != expected {
+                // The result of `latency` is the time that an answered read took.
+                let is_measured = entry.id == "latency" && title.starts_with("Your read takes");
+                if title != expected && !is_measured {
                     problems.push(format!("{} {change:?}: {title}, not {expected}", entry.id));
                 }
             }
