@@ -21,6 +21,7 @@ use scene::{Anchor, Color, Hit, Playback, Point, Rect, Scene, Style};
 const LIGHT: Style = Style::stroke(Color::Gray, 1.25);
 const HEAVY: Style = Style::stroke(Color::Ink, 2.25);
 const PAPER: Style = Style::fill(Color::Surface);
+const RELATIONS: &str = tr!(const "Limits constrain design patterns, which enable protocols.");
 
 /// Declares a pane of the map. The workbench and the scripted runs have none.
 const fn pane(id: &'static str, label: &'static str) -> Pane {
@@ -33,14 +34,8 @@ const BANDS: Pane = pane("bands", tr!(const "Layers")).about(tr!(
 ));
 
 /// The panes, in the order of their tabs.
-pub const PANES: &[Pane] = &[
-    BANDS,
-    Pane {
-        is_default: false,
-        ..pane(SUMMARY, tr!(const "Summary"))
-            .about(tr!(const "Limits constrain design patterns, which enable protocols."))
-    },
-];
+pub const PANES: &[Pane] =
+    &[BANDS, Pane { is_default: false, ..pane(SUMMARY, tr!(const "Summary")).about(RELATIONS) }];
 
 /// The ids of the deleted panes, with their successors.
 pub const RETIRED_PANES: &[RetiredPane] = &[("assumptions", &[BANDS.id]), ("stage", &[BANDS.id])];
@@ -102,6 +97,8 @@ impl Circuit<'_> {
                 let [tail, tip] =
                     [gap.y + 3.0, gap.bottom() - 3.0].map(|y| Point::new(gap.x + 4.0, y));
                 draw_arrow(scene, tail, tip);
+                let target = LayersTarget::Applicable(layer + 1);
+                scene.add_hit(Hit::pointer_only(target, translate(RELATIONS), gap));
                 scene.fit_text(
                     Rect { x: gap.x + 16.0, w: gap.w + 24.0, ..gap },
                     &[relations[layer]],

@@ -13,7 +13,7 @@ use scene::layout::Span::{Fixed, Share};
 const MARGIN_WIDTH: f32 = 122.0;
 const MARGIN_FROM: (f32, f32) = (800.0, 380.0);
 /// The size of a title above its boxes.
-const TITLE_SIZE: (f32, f32) = (66.0, 18.0);
+const TITLE_SIZE: (f32, f32) = (59.0, 18.0);
 /// The smallest widths of a column, without and with its own card.
 const COLUMN_MIN: f32 = 76.0;
 const CARD_MIN: f32 = 200.0;
