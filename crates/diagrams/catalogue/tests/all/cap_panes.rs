@@ -86,12 +86,10 @@ fn the_start_keeps_its_outcome_under_extreme_latency_heavy_loss_and_crashes() {
 }
 
 #[test]
-fn the_invited_heal_prevents_the_stale_read() {
-    let does = &lessons::of("cap").invitation.as_ref().expect("an invitation").does;
-    let (code, seconds) = does.split_once('@').expect("a time");
+fn an_early_heal_prevents_the_stale_read() {
     let mut figure = opening("cap");
-    figure.seek(Time::us(params::parse_duration_us(&format!("{seconds}s")).expect("a time")));
-    figure.apply_action(&intervene(code)).expect("the heal");
+    figure.seek(Time::ms(1_050));
+    figure.apply_action(&intervene("h")).expect("the heal");
     finish(&mut figure);
     assert_eq!(violated(&figure), [""; 0]);
     figure.seek(figure.end());
