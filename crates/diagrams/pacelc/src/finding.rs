@@ -242,7 +242,9 @@ impl<'a> PacelcOutcome<'a> {
     pub fn random_fault(&self) -> Option<RandomFault> {
         use Finding as F;
         let is_relevant = match self.finding {
-            F::NoLeader | F::Failures(_) | F::StaleReads | F::Unanswered | F::NoReads => true,
+            F::NoLeader | F::Failures(_) | F::StaleReads | F::Unanswered => true,
+            // Until its partition has a request, a forked run reports only the read before it.
+            F::NoReads => !self.at.params.values.is_forked() || self.tallies[1].requests > 0,
             F::ReadLatency(_) => self.tallies[0].median_fails,
             F::LostWrites(_) | F::NotLinearizable(_) | F::BlockedWrite(_) | F::Request(_) => false,
         };

@@ -73,7 +73,7 @@ fn the_result_names_the_random_fault_and_the_cure_removes_it() {
 #[test]
 fn the_result_does_not_deny_the_read_of_the_branch_without_a_partition() {
     let text =
-        result(&run(&format!("{PACELC}&fork=on&in=dub.fra.iad&seed=4&crash=40&p=available")));
+        result(&run(&format!("{PACELC}&fork=on&in=dub.fra.iad&seed=22&crash=40&p=available")));
     assert!(text.starts_with("No failure, no stale read.") && text.contains("read took"), "{text}");
 }
 
