@@ -154,7 +154,7 @@ views! {
 }
 
 const OFFERS: &[Offer] = &[
-    Offer::new("costs", tr!(const "The class and the yearly cost of each kind of store")),
+    Offer::new("costs", tr!(const "The class and the yearly cost of each store")),
     Offer::new("runs", tr!(const "Read latency at each value of a slider")),
 ];
 

@@ -196,7 +196,8 @@ impl<'a> Row<'a> {
         Self {
             store,
             names: if settings.has_product() {
-                [settings.label_of(store); 2]
+                let name = settings.label_of(store);
+                [name, name.split(' ').next().unwrap_or(name)]
             } else {
                 class::store_names(store)
             },
