@@ -4,7 +4,7 @@
 use super::class::PA_EC;
 use super::followed::{self, has_failed, is_read, latency, waited};
 use super::leaf::{self, Source};
-use super::meter::{self, Quantity};
+use super::meter;
 use super::network::LeafNetwork;
 use super::replay::Exchange;
 use super::requests::PARTITIONED;
@@ -139,9 +139,9 @@ impl LeafNetwork<'_> {
         }
     }
 
-    /// Draws the wait for the latest read, on a bar that `full` fills. Below it is a note, or else
-    /// a mark for each of that reader's reads, if there are several. Returns false if `line` is empty.
-    pub fn draw_reads(&self, [row, line]: [Rect; 2], full: Time, scene: &mut Scene) -> bool {
+    /// Draws the wait for the latest read, on a bar that `full` fills. Returns the note that belongs
+    /// below it, if there is one.
+    pub fn draw_wait(&self, row: Rect, full: Time, scene: &mut Scene) -> Option<String> {
         let moment = self.moment;
         let (last, mut note) = (moment.read().map(|it| &it.request), None);
         if let Some(read) = last.filter(|it| self.index / 2 != PARTITIONED && !has_failed(it)) {
@@ -155,27 +155,7 @@ impl LeafNetwork<'_> {
         if replicas.any(|it| matches!(moment.value(it), Some((_, Fill::Pale)))) {
             note = Some(tr!("Pale: not applied yet").to_owned());
         }
-        let reader = last.map(|it| it.id.client);
-        let own = moment.begun().iter().map(|it| &it.request).filter(|it| {
-            is_read(it) && Some(it.id.client) == reader && it.ended_by(moment.time).is_some()
-        });
-        let count = own.clone().count();
-        if let Some(note) = &note {
-            try_fit(scene, line.inset(-3.0, -2.0), line.center(), &[note], self.layout.text.note);
-        } else if count > 1 {
-            for (index, read) in own.skip(count.saturating_sub(meter::MARKS)).enumerate() {
-                let fault = match has_failed(read) {
-                    true => Some(Quantity::Failed),
-                    false => read.stale.is_some().then_some(Quantity::Stale),
-                };
-                meter::draw_mark(line.centered(line.w, 10.0), index, fault, scene);
-            }
-            let label = tr!("Each mark is one read of this client.");
-            scene.add_hit(
-                Hit::pointer_only(PacelcTarget::Request, label, line).symbol("tree-request"),
-            );
-        }
-        note.is_some() || count > 1
+        note
     }
 }
 

@@ -268,10 +268,6 @@ impl Card {
             scene.fit_text(area, &[text], note);
         } else if area.h < 40.0 {
             price.draw(area, tally, earlier, is_outdated, scene);
-        } else if area.h < 60.0 {
-            let (first, second) = area.inset(0.0, 2.0).split_top(area.h - 22.0);
-            price.draw(first, tally, earlier, is_outdated, scene);
-            other.draw(second, tally, None, is_outdated, scene);
         } else {
             let [head, first, second] = area.rows([Fixed(17.0), Share(1.0), Fixed(18.0)], 1.0);
             let before = price.draw(first, tally, earlier, is_outdated, scene);

@@ -1,20 +1,15 @@
-//! A *meter*: one measurement on a leaf's card, as a number above a bar or a row of marks.
+//! A *meter*: one measurement on a leaf's card, as a number. A latency also has a bar.
 
 use super::requests::Tally;
-use super::target::PacelcTarget;
 use figure::Measurement;
 use i18n::tr;
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle, number};
+use scene::{Color, Point, Rect, Scene, Style, TextStyle, number};
 
-/// The mark of a request that succeeded, or of a read that was not stale.
-pub const GOOD_REQUEST: Style = Style::fill(Color::Line);
-/// The number of marks in a row.
-pub const MARKS: usize = 10;
-/// The height below which a meter has no marks, and only a thin bar.
-const ROW_ROOM_MIN: f32 = 26.0;
+/// The height of the bar of a latency.
+const BAR_HEIGHT: f32 = 4.0;
 
 /// The quantity that a meter shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -98,29 +93,17 @@ impl Quantity {
         outdated: bool,
         scene: &mut Scene,
     ) -> Option<String> {
-        let share = match self {
-            Self::Failed => tally.failure_rate,
-            Self::Latency(full) => {
-                tally.median_read.unwrap_or_default().as_s_f64() / full.max(Time::us(1)).as_s_f64()
-            }
-            Self::Stale => tally.stale_rate,
-        } as f32;
-        let is_empty = if self == Self::Failed { tally.requests == 0 } else { tally.reads == 0 };
+        let share = if self == Self::Failed { tally.failure_rate } else { tally.stale_rate };
         let color = match self {
-            Self::Latency(_) if tally.median_fails && !outdated => Color::Red,
-            _ if outdated || share <= 0.0 => Color::Muted,
+            _ if outdated => Color::Muted,
+            Self::Latency(_) if tally.median_fails => Color::Red,
             Self::Latency(_) => Color::Ink,
-            _ => Color::Red,
+            _ if share > 0.0 => Color::Red,
+            _ => Color::Muted,
         };
-        let is_bar = matches!(self, Self::Latency(_));
-        let height = match area.h {
-            ROW_ROOM_MIN.. => 10.0,
-            _ if is_bar => 3.0,
-            _ => 0.0,
-        };
+        let height = if matches!(self, Self::Latency(_)) { BAR_HEIGHT } else { 0.0 };
         let [line, row] = area.rows([Share(1.0), Fixed(height)], 1.0);
-        let style =
-            TextStyle::new(if area.h < ROW_ROOM_MIN { 13.0 } else { 15.0 }).bold().color(color);
+        let style = TextStyle::new(if area.h < 24.0 { 13.0 } else { 15.0 }).bold().color(color);
         let (number, units) = self.texts(tally);
         let [left, right] = line.columns([Fixed(text_width(&number, style.font)), Share(1.0)], 5.0);
         scene.text_middle(Point::new(left.x, left.center().y), number, style);
@@ -128,31 +111,8 @@ impl Quantity {
         let name = TextStyle::new(13.0);
         let y = right.center().y - 8.0 + style.font.baseline_offset() - name.font.baseline_offset();
         scene.fit_text(Rect { y, h: 16.0, ..right }, &units.each_ref().map(String::as_str), name);
-        if is_empty || height <= 0.0 {
-            return None;
-        }
-        let Self::Latency(full) = self else {
-            self.draw_marks(row, share, scene);
-            return None;
-        };
+        let Self::Latency(full) = self else { return None };
         draw_bar(row, tally.median_read.filter(|_| !tally.median_fails)?, earlier, full, scene)
-    }
-
-    /// Draws a row of marks, of which `share` show a bad outcome.
-    fn draw_marks(self, row: Rect, share: f32, scene: &mut Scene) {
-        let bad = ((share * MARKS as f32).round() as usize).max(usize::from(share > 0.0));
-        for index in 0..MARKS {
-            draw_mark(row, index, (index < bad).then_some(self), scene);
-        }
-        let label = tr!(
-            "Each mark stands for one request in {marks}. The red marks show the share above them.",
-            marks = MARKS
-        );
-        let label = figure::sentences(
-            &label,
-            tr!("A slow request also stands for those that its client could not send meanwhile."),
-        );
-        scene.add_hit(Hit::pointer_only(PacelcTarget::Request, label, row).symbol("tree-request"));
     }
 }
 
@@ -174,16 +134,4 @@ pub fn draw_bar(
     let earlier = earlier.filter(|it| text(*it) != text(latency))?;
     scene.ghost_bar(bar(earlier));
     Some(text(earlier))
-}
-
-/// Draws one mark of a row. `fault` is the quantity for which its request counts, if any.
-pub fn draw_mark(row: Rect, index: usize, fault: Option<Quantity>, scene: &mut Scene) {
-    let (size, red) = (row.h / 2.0 - 1.0, Style::stroke(Color::Red, 2.0));
-    let x = row.x + row.h / 2.0 + (row.w - row.h) * index as f32 / (MARKS - 1) as f32;
-    let at = Point::new(x, row.center().y);
-    match fault {
-        None => scene.circle(at, size - 1.0, GOOD_REQUEST),
-        Some(Quantity::Failed) => scene.mark(at, Shape::Cross, size, red),
-        Some(_) => scene.circle(at, size, red),
-    }
 }

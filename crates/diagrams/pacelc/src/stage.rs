@@ -11,12 +11,9 @@ use super::tree::Tree;
 use diagram_kit::target::ClusterTarget;
 use i18n::tr;
 use machine::Time;
+use scene::label::try_fit;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Rect, Scene, Style};
-
-/// The height of the tick for a lost write, and the distance between two ticks.
-const TICK_HEIGHT: f32 = 4.0;
-const TICK_SPACING: f32 = 2.4;
+use scene::{Color, Hit, Rect, Scene, TextStyle};
 
 /// The height of the bar of a short run's read.
 const BAR_HEIGHT: f32 = 6.0;
@@ -36,10 +33,9 @@ impl Tree<'_> {
         let is_low = area.h < 250.0 && !settings.is_short();
         let meters = match area.h {
             _ if settings.is_short() => BAR_HEIGHT,
-            345.0.. => 66.0,
-            290.0.. => 46.0,
+            300.0.. => 62.0,
             _ if is_low && lost.is_some() => 0.0,
-            _ => 20.0,
+            _ => 21.0,
         };
         let margin = (area.w * 0.035).clamp(4.0, 10.0);
         let [title, network, _, meters, loss, footer] = area.inset(margin, 3.0).rows(
@@ -48,7 +44,7 @@ impl Tree<'_> {
                 Share(1.0),
                 Fixed(4.0),
                 Fixed(meters),
-                Fixed(if lost.is_some() { 16.0 + TICK_HEIGHT } else { 0.0 }),
+                Fixed(if lost.is_some() { 18.0 } else { 0.0 }),
                 Fixed(if is_low { 2.0 } else { products::HEIGHT + margin / 2.0 }),
             ],
             0.0,
@@ -68,14 +64,16 @@ impl Tree<'_> {
         });
         drawing.draw_date(scene);
         let full = self.bar_scale(index / 2, cards);
-        let has_note = settings.is_short() && drawing.draw_reads([meters, footer], full, scene);
+        let note = settings.is_short().then(|| drawing.draw_wait(meters, full, scene)).flatten();
         if !settings.is_short() && meters.h > 0.0 {
             card.draw_meters(meters, full, self.play, scene);
         }
         if let Some(count) = lost {
             draw_lost_writes(count, loss, scene);
         }
-        if !is_low && !has_note && (is_in_tree || !settings.is_short()) {
+        if let Some(note) = note {
+            try_fit(scene, footer.inset(-3.0, -2.0), footer.center(), &[&note], text.note);
+        } else if !is_low && (is_in_tree || !settings.is_short()) {
             products::draw(card, footer, !is_in_tree, settings, scene);
         }
     }
@@ -97,16 +95,11 @@ impl Tree<'_> {
     }
 }
 
-/// Writes the number of lost writes above one tick for each, as far as they fit.
-fn draw_lost_writes(lost: usize, area: Rect, scene: &mut Scene) {
-    let (line, ticks) = area.split_top(area.h - TICK_HEIGHT);
-    for index in 0..lost.min((ticks.w / TICK_SPACING) as usize) {
-        let x = ticks.x + TICK_SPACING * index as f32;
-        scene.rect(Rect { x, w: TICK_SPACING / 2.0, ..ticks }, 0.0, Style::fill(Color::Red));
-    }
+/// Writes the number of lost writes.
+fn draw_lost_writes(lost: usize, line: Rect, scene: &mut Scene) {
     let long = tr!("{count} acknowledged write lost" | "{count} acknowledged writes lost" % lost);
     let short = tr!("{count} write lost" | "{count} writes lost" % lost);
-    let style = scene::TextStyle::new(13.0).bold().color(Color::Red);
+    let style = TextStyle::new(13.0).bold().color(Color::Red);
     let rect = scene.fit_text(line, &[&long, &short], style);
     scene.add_hit(Hit::pointer_only(ClusterTarget::LostWrites, long, rect));
 }

@@ -14,8 +14,6 @@ targets! {
         Question = "question",
         /// A leaf of the decision tree, by id.
         Leaf(&'a str) = "leaf",
-        /// A row of marks that stand for the requests of a leaf.
-        Request = "request",
         /// The request that the picture follows on one branch of the tree, where 0 is the partition.
         Followed(usize) = "followed",
         /// A message in a control run, by that run's number and its id.

@@ -8,7 +8,6 @@ use super::diagram::Pacelc;
 use super::followed::is_read;
 use super::leaf::{self, Card, Source};
 use super::leaf_runs::LeafRuns;
-use super::meter::GOOD_REQUEST;
 use super::moment::Moment;
 use super::questions::{Questions, draw_decision};
 use super::requests::{Request, Tally};
@@ -18,7 +17,7 @@ use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::LegendSymbol;
 use figure::panes::SUMMARY;
 use i18n::tr;
-use scene::{Color, Playback, Rect, Scene, Shape, Style};
+use scene::{Color, Playback, Rect, Scene, Style};
 use store_kit::cluster::{ClusterAt, ClusterMonitor, Outage};
 
 /// The legend symbols of the tree.
@@ -33,14 +32,6 @@ pub const SYMBOLS: &[LegendSymbol] = &[
         let value = cast::Value::new("", Fill::Pale);
         cast::node_body(scene, Rect::around(MIDDLE, 7.0, 7.0), &value, Status::Running);
     }),
-    symbol(
-        "tree-request",
-        tr!(const "requests, of which the red ones failed or were stale"),
-        |scene| {
-            scene.mark(MIDDLE.offset(-6.0, 0.0), Shape::Cross, 4.0, Style::stroke(Color::Red, 2.0));
-            scene.circle(MIDDLE.offset(6.0, 0.0), 3.5, GOOD_REQUEST);
-        },
-    ),
 ];
 
 /// The largest width of a leaf that is a pane, as a multiple of its height.

@@ -75,7 +75,7 @@ fn a_fresh_read_shows_no_value_that_later_writes_have_replaced() {
 
 #[test]
 fn a_stale_read_returns_a_smaller_number_than_the_write_above_it() {
-    let shown = assert_shows("pacelc?v=1&p=available&e=fast", &["Not consistent"]);
+    let shown = assert_shows("pacelc?v=1&p=available&e=fast", &["Reads were stale"]);
     let stale = shown.iter().filter(|it| it.ends_with(": stale")).cloned().collect::<Vec<_>>();
     let (read, written) = (numbers_after(&stale, "got ")[0], numbers_after(&shown, "wrote ")[0]);
     assert!(read < written, "{shown:?}");

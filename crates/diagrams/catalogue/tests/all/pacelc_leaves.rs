@@ -326,16 +326,6 @@ fn the_caption_claims_neither_a_crashed_majority_nor_a_typical_read() {
 }
 
 #[test]
-fn marks_count_the_readers_reads_once_there_are_several() {
-    let link = in_sequence("").link(false).to_string();
-    let rows = ["", "&ev=ic4-0@3", "&ev=ic5-0@3"].map(|more| {
-        let hits = draw(&mut run(&format!("{link}{more}")), 0, SIZES[0]).hits;
-        hits.iter().filter(|hit| hit.symbol == "tree-request").count()
-    });
-    assert_eq!(rows, [0, 0, 1]);
-}
-
-#[test]
 fn the_text_alternative_has_the_requests_of_the_leaves() {
     let rows = opening("pacelc").text_alternative().rows;
     let reads = rows.iter().filter(|row| row[1].starts_with("Read"));

@@ -137,7 +137,7 @@ fn the_pictures_keep_their_numbers_until_new_ones_are_measured() {
     figure.set_param("scale", "200%").expect("a latency");
     while figure.work(10_000) {}
     figure.seek(figure.end());
-    assert_eq!(picture(&mut figure, "tree").matches("\nstale ").count(), 4);
+    assert_eq!(picture(&mut figure, "tree").matches("stale").count(), 4);
     assert_eq!(picture(&mut figure, "costs"), stores);
     assert!(figure.text_alternative().rows.is_empty(), "an outdated number is not a result");
     finish(&mut figure);
