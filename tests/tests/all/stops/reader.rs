@@ -353,9 +353,13 @@ fn texts(
         let mut cues = figure.narration().cues.into_iter();
         cues.rfind(|cue| cue.at <= figure.now()).map(|cue| cue.text)
     };
+    let (plain, term) = report.headline.lines();
+    let (plain, term) = (plain.to_owned(), term.map(str::to_owned));
     let texts = [
-        (tone, Some(report.headline.title)),
+        (tone, Some(plain)),
+        ("term", term),
         ("result", Some(report.headline.sentence)),
+        ("network", report.network_effect),
         ("harmless", report.harmless_faults),
         ("caption", report.caption.or(cause).or_else(narration)),
         ("live-caption", has_live_caption.then(|| figure.conclusion(figure.now()))),

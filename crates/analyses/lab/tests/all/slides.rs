@@ -33,7 +33,7 @@ fn result_at(link: &str, ms: u64) -> String {
     let (mut figure, _) = lab::open::link(link).expect("a known diagram");
     image::run_to_end(&mut figure);
     figure.seek(Time::ms(ms));
-    format!("✗ {}", figure.report().headline.title)
+    format!("✗ {}", figure.report().headline.lines().0)
 }
 
 #[test]

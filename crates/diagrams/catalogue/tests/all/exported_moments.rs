@@ -84,7 +84,9 @@ fn a_stale_read_returns_a_smaller_number_than_the_write_above_it() {
 #[test]
 fn a_failure_of_steady_traffic_is_drawn_with_its_partition() {
     for link in ["cap?v=1&mode=cp", "quorums?v=1&part=minority"] {
-        assert_shows(link, &["A request", "partition"]);
+        let shown = assert_shows(link, &["partition"]);
+        let titles = ["A request was refused", "A request timed out"];
+        assert!(shown.iter().any(|it| titles.contains(&it.as_str())), "{shown:?}");
     }
 }
 

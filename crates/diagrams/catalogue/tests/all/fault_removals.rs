@@ -22,9 +22,14 @@ fn sufficient(report: &FaultReport) -> Vec<String> {
 
 /// Returns the title of the result that a link opens with.
 fn title_at(link: &str) -> String {
+    result_at(link).title
+}
+
+/// Returns the result with which a link opens.
+fn result_at(link: &str) -> figure::Headline {
     let mut figure = open(link);
     while figure.work(10_000) || figure.work_auxiliary(10_000) {}
-    figure.report().headline.title
+    figure.report().headline
 }
 
 #[test]
@@ -234,8 +239,9 @@ fn in_every_opening_a_removal_links_to_the_result_that_it_names() {
         finish(&mut figure);
         figure.seek(opened_at);
         for removal in report_of(&figure).removals {
-            let title = title_at(&removal.link);
-            if !removal.text.contains(&title) || title == figure.report().headline.title {
+            let result = result_at(&removal.link);
+            let title = result.lines().0;
+            if !removal.text.contains(title) || title == figure.report().headline.lines().0 {
                 problems.push(format!("{removal:?} opens with {title:?}"));
             }
         }
