@@ -77,7 +77,8 @@ fn a_page_has_no_chart_until_it_is_asked_for_and_then_no_control_moves() {
     reader.wait_for("the new link", "return location.search.includes('mode=cp')");
     reader.wait_for_frames();
     assert_eq!(reader.run("return document.querySelectorAll('.runs-chart').length", &[]), 0);
-    let tops = "return [...document.querySelectorAll('.side [type=range], .side .sections')]
+    reader.run("document.querySelector('.sections > .section').open = false", &[]);
+    let tops = "return [...document.querySelectorAll('.side > .controls .row, .side .sections')]
         .map(el => el.getBoundingClientRect().top)";
     let before = reader.run(tops, &[]);
     show_chart(&reader);
