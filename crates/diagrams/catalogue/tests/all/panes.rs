@@ -172,7 +172,7 @@ fn the_key_panes_changes_no_run() {
 fn a_printed_summary_has_no_result_as_its_title() {
     for entry in with_panes() {
         let mut figure = start(entry, "", None);
-        let title = figure.report().headline.title;
+        let title = figure.report().headline.lines().0.to_owned();
         let options = PrintOptions { size: (900.0, 560.0), has_title: true, ..Default::default() };
         let has_other_panes = figure.panes().iter().any(|pane| pane.id != SUMMARY);
         for (panes, is_titled) in [("", has_other_panes), (SUMMARY, false)] {
