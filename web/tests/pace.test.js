@@ -15,7 +15,7 @@ test("a pace interpolates in both directions, and stays within its ends", () => 
 });
 
 test("the names of moments avoid each other and the end of the track", () => {
-  const ticks = [5, 100, 120, 160, 395];
+  const ticks = [5, 130, 140, 150, 395];
   const cues = ticks.map(() => ({ name: "partition" }));
-  assert.deepEqual(placeNames(ticks, cues, 400), [28, null, 94, 160, 372]);
+  assert.deepEqual(placeNames(ticks, cues, 400), [28, null, 112, 178, 372]);
 });

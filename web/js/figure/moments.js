@@ -133,10 +133,12 @@ export class Moments {
  */
 export function placeNames(ticks, cues, width) {
   let free = width;
+  const halves = cues.map(({ name }) => (lengthOf(name, 2) * CHARACTER_WIDTH) / 2);
   /** @param {number} tick @param {number} index */
   const place = (tick, index) => {
-    const half = (lengthOf(cues[index].name, 2) * CHARACTER_WIDTH) / 2;
-    const x = Math.min(Math.max(tick, half), free - half);
+    const half = halves[index];
+    const besideEarlier = index ? Math.max(ticks[index - 1], halves[index - 1]) + halves[index - 1] + GAP + half : half;
+    const x = Math.min(Math.max(tick, half, Math.min(besideEarlier, tick + half)), free - half);
     if (x < half || x + half < tick) return null;
     free = x - half - GAP;
     return Math.round(x);
