@@ -35,8 +35,10 @@ test("the panes of a start do not replace the sketch of a bare figure, but those
 });
 
 test("a bare figure reserves the height of its start's panes", () => {
-  const [id, { "": start }] = Object.entries(EXAMPLES).find(([, it]) => it[""].stack?.[0] > 400);
-  assert.equal(reserved({ src: id, view: "main" })[0], start.stack[0]);
+  // The real starts fit a phone, so they need no more than the usual height.
+  STACKS.tall = { heights: [400, 400, 300] };
+  EXAMPLES.tall = { "": { stack: [530, 530, 270] } };
+  assert.equal(reserved({ src: "tall", view: null })[0], 530);
 });
 
 test("a diagram without a sketch reserves the height of its main picture", () => {

@@ -195,8 +195,8 @@ fn a_short_phone_shows_the_essentials_at_once_and_keeps_the_picture_in_view() {
 fn a_step_opens_the_tab_of_the_pane_that_it_adds() {
     let reader = Reader::blank(&BrowserConfig::new(SHORT_PHONE, Theme::Light));
     let steps = start_guide(&reader, "bivalence");
-    let last = steps.last().expect("a step");
-    reader.run("[...document.querySelectorAll('.step-row li button')].at(-1).click()", &[]);
-    reader.wait_for_step(last);
+    let index = steps.iter().position(|it| it.link.contains("summary")).expect("the tree's step");
+    reader.press_named(&format!("Step {} of", index + 1));
+    reader.wait_for_step(&steps[index]);
     reader.wait_for_text(".pane-tabs [aria-selected=true]", "Tree");
 }
