@@ -243,8 +243,10 @@ impl<'a> PacelcOutcome<'a> {
         use Finding as F;
         let is_relevant = match self.finding {
             F::NoLeader | F::Failures(_) | F::StaleReads | F::Unanswered => true,
-            // Until its partition has a request, a forked run reports only the read before it.
-            F::NoReads => !self.at.params.values.is_forked() || self.tallies[1].requests > 0,
+            // Until its partition has a read, a forked run reports only the read before it.
+            F::NoReads => {
+                !self.at.params.values.is_forked() || self.requests(Phase::Partitioned).any(is_read)
+            }
             F::ReadLatency(_) => self.tallies[0].median_fails,
             F::LostWrites(_) | F::NotLinearizable(_) | F::BlockedWrite(_) | F::Request(_) => false,
         };
