@@ -18,11 +18,11 @@ use store_kit::cluster::{ClientOperation, with_remark};
 /// Returns the result. A forked run that pays the price of its choices is named after its class.
 pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
     let (settings, mut headline) = (&outcome.at.params.values, of_finding(outcome));
-    let fault = outcome.random_fault();
+    let fault = fault_remark(outcome);
     let has_price = outcome.finding == Finding::StaleReads
         || outcome.finding == Finding::Failures(Phase::Partitioned)
             && (fault.is_none() || cut_off(outcome).is_some());
-    headline.sentence = with_remark(headline.sentence, fault.map_or("", RandomFault::sentence));
+    headline.sentence = with_remark(headline.sentence, fault.unwrap_or_default());
     if settings.is_forked() && has_price {
         let title = tr!("Your store is {class}", class = class::name(settings.switches()));
         let plain = match (outcome.tallies[1].stale, outcome.otherwise.stale) {
@@ -50,6 +50,15 @@ pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
         _ => return headline,
     };
     headline.plainly(plain)
+}
+
+/// Returns the sentence about random faults. Those that have hit only the healthy branch of a
+/// forked run must not seem to explain the partition.
+fn fault_remark(outcome: &PacelcOutcome<'_>) -> Option<&'static str> {
+    outcome.random_fault()?;
+    let own = outcome.tallies.into_iter().filter_map(|it| it.fault).reduce(RandomFault::and);
+    let own = own.and_then(|it| it.enabled_by(&outcome.at.params.values));
+    Some(own.map_or(tr!("With no partition, a fault hit a request."), RandomFault::sentence))
 }
 
 fn of_finding(outcome: &PacelcOutcome<'_>) -> Headline {
@@ -285,7 +294,7 @@ fn majority_recovery(outcome: &PacelcOutcome<'_>) -> Option<Time> {
 /// Returns the caption, which has one sentence for each branch of the tree.
 pub fn caption(outcome: &PacelcOutcome<'_>) -> String {
     let failed = || outcome.requests(Phase::Partitioned).filter(|it| has_failed(it));
-    let fault = outcome.random_fault().map(RandomFault::sentence);
+    let fault = fault_remark(outcome);
     let first = match outcome.finding {
         Finding::Failures(Phase::Partitioned)
             if failed().all(|it| outcome.fails_by_partition(it)) =>
