@@ -52,7 +52,6 @@ kinds! {
         ClientsRetrying = "clients-retrying",
         CoinTosses = "coin-tosses",
         Commit = "commit",
-        ConfirmedInOneRun = "confirmed-in-one-run",
         Converged = "converged",
         CorrectSuspicion = "correct-suspicion",
         CounterLost = "counter-lost",
