@@ -251,7 +251,7 @@ impl<'a> Builder<'a> {
     fn write_posters(&self, entry: &Entry, run: Option<&mut Figure>) -> Result<()> {
         let pictures = match run {
             Some(run) => {
-                [images::poster(run, None), images::narrow_poster(run), images::thumbnail(run)?]
+                [images::poster(run, None), images::narrow_poster(run), images::thumbnail(run)]
             }
             None => std::array::repeat(images::cover(entry)),
         };

@@ -1,13 +1,10 @@
 //! The site's static SVG images and their paths.
 
-use anyhow::{Result, anyhow};
 use content::lessons::Example;
 use content::tours::TourStep;
-use figure::image::{render_poster, render_svg};
-use figure::panes::SUMMARY;
+use figure::image::{render_poster, render_svg, render_thumbnail};
 use figure::{Entry, Figure, Frame, MAIN_VIEW};
 use i18n::translate;
-use params::Warning;
 use po_files::east_asian;
 use scene::metrics::without_line_breaks;
 use scene::{Scene, TextStyle};
@@ -76,16 +73,8 @@ pub fn narrow_poster(figure: &mut Figure) -> String {
 }
 
 /// Draws the summary of a run, for the diagram's card on the front page.
-///
-/// # Errors
-/// Fails if the diagram has no summary.
-pub fn thumbnail(figure: &mut Figure) -> Result<String> {
-    let chosen: Vec<_> = figure.chosen_panes().iter().map(|pane| pane.id).collect();
-    let fault = |warning: Warning| anyhow!(warning.message);
-    figure.set_panes(SUMMARY).map_err(fault)?;
-    let image = render_svg(figure, frame(MAIN_VIEW, THUMBNAIL_SIZE), Coloring::Auto);
-    figure.set_panes(&chosen.join(",")).map_err(fault)?;
-    Ok(image)
+pub fn thumbnail(figure: &mut Figure) -> String {
+    render_thumbnail(figure, frame(MAIN_VIEW, THUMBNAIL_SIZE), Coloring::Auto)
 }
 
 fn frame(view: usize, (width, height): (u16, u16)) -> Frame {

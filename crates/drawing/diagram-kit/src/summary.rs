@@ -111,6 +111,9 @@ pub fn draw_wordings(
     let Some(text) = label.renamed(scene).map(str::to_owned) else {
         return scene.fit_text(room, wordings, style);
     };
+    if text.is_empty() {
+        return room.centered(0.0, 0.0);
+    }
     let is_too_large = |style: TextStyle| {
         style.font.wrapped_height(&text, room.w) > room.h
             || text.split(' ').any(|word| text_width(word, style.font) > room.w)
@@ -147,6 +150,9 @@ pub fn this_run_size(scene: &Scene) -> (f32, f32) {
 pub fn mark_this_run(scene: &mut Scene, center: Point) -> Rect {
     let (width, height) = this_run_size(scene);
     let rect = Rect::around(center, width / 2.0, height / 2.0);
+    if Label::THIS_RUN.is_hidden(scene) {
+        return rect;
+    }
     scene.rect(rect, 3.0, Style::fill(Color::Line));
     scene.text_middle(center, Label::THIS_RUN.shown(scene), scene.typography().label);
     rect
@@ -154,6 +160,9 @@ pub fn mark_this_run(scene: &mut Scene, center: Point) -> Rect {
 
 /// Draws the mark "this run" and then the first of `wordings` that fits, in the middle of one line.
 pub fn describe_this_run(scene: &mut Scene, line: Rect, wordings: &[&str]) {
+    if Label::THIS_RUN.is_hidden(scene) {
+        return;
+    }
     let (style, mark_width) = (scene.typography().label.bold(), this_run_size(scene).0);
     let width = wordings.first().map_or(0.0, |text| text_width(text, style.font));
     let (mark, rest) = line.centered(mark_width + width + 10.0, line.h).split_left(mark_width);

@@ -84,6 +84,8 @@ pub struct Entry {
     pub replaces_panes: Option<&'static str>,
     /// The fixed labels of the summary, which the key `names` can replace.
     pub labels: &'static [crate::panes::Label],
+    /// The ids of the labels that the diagram's card on the front page leaves out.
+    pub minor_labels: &'static [&'static str],
     /// The items of the menu "Inspect", in order.
     pub offers: &'static [Offer],
     /// The code that draws the views `sketch` and `sequence`, if the diagram offers them.
@@ -159,6 +161,7 @@ impl Entry {
             bare_shows_sketch: true,
             retired: &[],
             retired_panes: &[],
+            minor_labels: &[],
             history: false,
             // Messages, processes and operations, by the prefixes of `RunTarget`.
             causal: &["m", "n", "o"],

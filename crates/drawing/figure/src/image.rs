@@ -61,6 +61,13 @@ pub fn render_poster(figure: &mut Figure, frame: Frame, theme: Coloring) -> Stri
     scene_to_svg(figure, (&scene, frame.view), theme, "")
 }
 
+/// Renders the summary with only its main labels.
+pub fn render_thumbnail(figure: &mut Figure, frame: Frame, theme: Coloring) -> String {
+    let mut scene = Scene::default();
+    figure.draw_thumbnail(frame, &mut scene);
+    scene_to_svg(figure, (&scene, frame.view), theme, "")
+}
+
 /// Computes the sampled runs that the view "Many runs" needs. Other views need none.
 fn complete_view(figure: &mut Figure, view: usize) {
     let entry = figure.entry();

@@ -110,6 +110,12 @@ impl Names {
         self
     }
 
+    /// Gives the labels with these ids an empty text, which hides them.
+    pub(crate) fn hiding<'a>(mut self, ids: impl Iterator<Item = &'a str>) -> Self {
+        self.2.splice(..0, ids.map(|id| (id.to_owned(), String::new())));
+        self
+    }
+
     /// Returns the id of each fixed label that has an author's text, with that text.
     pub(crate) fn labels(&self) -> &[(String, String)] {
         &self.2

@@ -134,6 +134,12 @@ impl Label {
         scene.labels.iter().find(|(id, _)| id == self.id).map(|(_, text)| text.as_str())
     }
 
+    /// Returns true if the picture leaves the label out, as a thumbnail does with the minor ones.
+    #[must_use]
+    pub fn is_hidden(&self, scene: &Scene) -> bool {
+        self.renamed(scene).is_some_and(str::is_empty)
+    }
+
     /// Returns the author's text, or else the built-in one.
     #[must_use]
     pub fn shown(&self, scene: &Scene) -> String {

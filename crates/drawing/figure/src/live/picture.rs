@@ -1,9 +1,11 @@
 //! Draws a figure's views, and keeps the sheet from which its sketch and its sequence are drawn.
 
 use super::Figure;
+use super::pane_choice::PaneState;
 use crate::curves::draw_chart;
 use crate::highlight::highlight;
 use crate::knowledge::Incomparable;
+use crate::panes::{Label, SUMMARY};
 use crate::sketch::{CLIENTS_MAX, Drawing, LATENCY_KEYS, Medium, NODES_MAX, Sheet, Sketch};
 use crate::target::FocusTarget;
 use crate::{Frame, Narration, RunTarget};
@@ -32,6 +34,17 @@ impl Figure {
             scene::scale_scene(into, scale);
             (into.width, into.height) = (width, height);
         }
+    }
+
+    /// Draws the summary without its minor labels, and leaves the figure as it was.
+    pub fn draw_thumbnail(&mut self, frame: Frame, into: &mut Scene) {
+        let hidden = self.entry.minor_labels.iter().copied().chain([Label::THIS_RUN.id]);
+        let bare = self.names.clone().hiding(hidden);
+        let names = std::mem::replace(&mut self.names, bare);
+        let pane_state = std::mem::replace(&mut self.pane_state, PaneState::new(vec![SUMMARY]));
+        into.print = true;
+        self.draw(frame, into);
+        (self.names, self.pane_state) = (names, pane_state);
     }
 
     fn draw_view(&mut self, frame: Frame, play: Playback<'_>, into: &mut Scene) {
