@@ -10,8 +10,8 @@ import { Link } from "../link.js";
 /** @import { Figure } from "./figure.js" */
 /** @import { Suggestion } from "./suggestions.js" */
 
-/** An object whose sides differ by less than this factor gets a round ring. */
-const ROUND_RATIO = 1.25;
+/** An object gets a round ring if its sides differ by less than this factor, and if it is no wider than a node. */
+const [ROUND_RATIO, NODE_WIDTH_MAX] = [1.25, 80];
 
 export class InvitationLine {
   #figure;
@@ -63,10 +63,12 @@ export class InvitationLine {
     this.#showRing(isOffered && isResting && !asked && (isFramed || stage.view === 0) ? this.#object : undefined);
   }
 
-  /** @returns {Hit | undefined} the first object that has the offer's target, or whose target starts with its fields */
+  /** @returns {Hit | undefined} the largest region of the first object whose target is the offer's, or starts with its fields */
   get #object() {
     const wanted = this.#offer?.invitation?.target;
-    return wanted ? this.#figure.call("objects")?.find(({ target }) => `${target}:`.startsWith(`${wanted}:`)) : undefined;
+    const hits = (wanted && this.#figure.call("objects")) || [];
+    const first = hits.find(({ target }) => `${target}:`.startsWith(`${wanted}:`));
+    return hits.filter(({ target }) => target === first?.target).sort((a, b) => b.w * b.h - a.w * a.h)[0];
   }
 
   /** @param {Hit | undefined} object */
@@ -76,7 +78,7 @@ export class InvitationLine {
     const [{ x, y, w, h: tall }, { width, height }] = [object, this.#figure.stage];
     const shares = { left: x / width, top: y / height, width: w / width, height: tall / height };
     for (const [name, share] of Object.entries(shares)) this.#ring.style.setProperty(name, `${100 * share}%`);
-    this.#ring.classList.toggle("round", Math.max(w, tall) < ROUND_RATIO * Math.min(w, tall) && w < width / 6);
+    this.#ring.classList.toggle("round", Math.max(w, tall) < ROUND_RATIO * Math.min(w, tall) && w < Math.min(NODE_WIDTH_MAX, width / 6));
   }
 
   #accept() {
