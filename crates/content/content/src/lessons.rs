@@ -88,7 +88,7 @@ pub struct Invitation {
     /// The files of earlier releases have a second wording for touch screens.
     #[serde(default, rename = "touch", skip_serializing)]
     #[cfg_attr(feature = "types", ts(skip))]
-    _touch: serde::de::IgnoredAny,
+    _touch: IgnoredAny,
     /// The change that the button makes: an intervention with its time, such as `xA@0.9`, or settings,
     /// such as `mode=cp`. Without one, the button does what a click on its object does.
     #[serde(default)]
