@@ -44,6 +44,7 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     panes: panes::PANES,
     labels: summary::LABELS,
+    minor_labels: &["partition-note", "cp-rule", "cp-products", "ap-rule", "ap-products"],
     offers: OFFERS,
     faults: store_kit::setups::FAULTS_WITH_SKEW,
     sketcher: Some(diagram_kit::sketch::SKETCHER),

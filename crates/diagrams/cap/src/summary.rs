@@ -45,7 +45,12 @@ pub fn draw(chosen: Mode, reports: [Option<ClusterReport<'_>>; 2], scene: &mut S
     let cause = Rect::around(top.center(), (area.w * 0.22).clamp(150.0, 175.0), top.h / 2.0);
     draw_box(scene, cause, Color::Red);
     let (name, note) = cause.inset(6.0, 3.0).split_top(cause.h / 2.0 - 1.0);
-    draw_label(scene, name, (&PARTITION, &[]), text.heading);
+    draw_label(
+        scene,
+        if FORCED.is_hidden(scene) { cause } else { name },
+        (&PARTITION, &[]),
+        text.heading,
+    );
     draw_label(scene, note, (&FORCED, &[]), text.label);
     for (index, (mode, report)) in [Mode::Cp, Mode::Ap].into_iter().zip(reports).enumerate() {
         let zone = zones.column(index, 2, (area.w * 0.04).min(32.0));
@@ -82,12 +87,13 @@ fn draw_zone(scene: &mut Scene, zone: Rect, mode: Mode, report: Option<&ClusterR
     let air =
         if inner.w >= WIDE_CARD_MIN { ((inner.h - 170.0) / 8.0).clamp(0.0, 14.0) } else { 0.0 };
     let rule_lines = if inner.w >= WIDE_CARD_MIN { 1.0 } else { 2.0 };
+    let room = |label: Label, height| Fixed(if label.is_hidden(scene) { 0.0 } else { height });
     let [name_room, rule_room, card, products_room] = inner.rows(
         [
             Fixed(text.heading.font.line_height() + air),
-            Fixed(rule_lines * line + air),
+            room(rule, rule_lines * line + air),
             Share(1.0),
-            Fixed(line + air),
+            room(products, line + air),
         ],
         3.0,
     );
@@ -129,8 +135,8 @@ fn draw_card(scene: &mut Scene, card: Rect, outcomes: &[SideOutcome], text: Typo
             if is_wide { card.column(index, count, 16.0) } else { card.row(index, count, 14.0) };
         let cell = cell.inset(3.0, 1.0);
         let line = text.heading.font.line_height();
-        // A low cell does without the detail.
-        let rows = if cell.h >= 3.0 * line { 3 } else { 2 };
+        // A low cell and a thumbnail do without the detail.
+        let rows = if cell.h >= 3.0 * line && !FORCED.is_hidden(scene) { 3 } else { 2 };
         let height = cell.h.min(rows as f32 * (line + 6.0));
         let room = Rect::around(cell.center(), cell.w / 2.0, height / 2.0);
         let lines = [

@@ -62,9 +62,12 @@ fn messages_per_renewal(params: &Params, costs: &Costs, kind: EvidenceKind, life
 pub fn draw(params: &Params, costs: &Costs, scene: &mut Scene) {
     let (area, text) = (summary::area(scene), scene.typography());
     let (chart, key) = area.split_top(area.h - text.label.font.line_height() - 2.0);
-    let mut plot = Plot::compact(chart.split_left(14.0).1);
+    let is_bare = Label::THIS_RUN.is_hidden(scene);
+    let mut plot = Plot::compact(if is_bare { area } else { chart }.split_left(14.0).1);
     draw_axes(&plot, scene);
-    draw_key(key, scene);
+    if !is_bare {
+        draw_key(key, scene);
+    }
     let mut measured: Vec<_> = KINDS
         .iter()
         .map(|(kind, lifetime, label)| (*kind, *lifetime, label.shown(scene)))
@@ -92,7 +95,9 @@ pub fn draw(params: &Params, costs: &Costs, scene: &mut Scene) {
     if let Some((at, name, _)) = points.iter().find(|(.., kind)| *kind == Some(params.kind)) {
         scene.add_hit(Hit::pointer_only(CostTarget::Selected, name, Rect::around(*at, 8.0, 8.0)));
         let size = this_run_size(scene);
-        if let Some(room) = find_room(scene, &mut plot, size, &[*at], Point::new(1.0, 0.0)) {
+        if !is_bare
+            && let Some(room) = find_room(scene, &mut plot, size, &[*at], Point::new(1.0, 0.0))
+        {
             mark_this_run(scene, room.center());
         }
     }

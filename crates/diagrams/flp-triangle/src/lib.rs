@@ -79,6 +79,13 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     panes: draw::PANES,
     labels: draw::LABELS,
+    minor_labels: &[
+        "safety-note",
+        "liveness-note",
+        "asynchrony-note",
+        "no-liveness-note",
+        "impossible-note",
+    ],
     models: &[
         "wait-all",
         "wait-one",

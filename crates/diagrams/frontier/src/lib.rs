@@ -74,6 +74,7 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     panes: picture::PANES,
     labels: summary::LABELS,
+    minor_labels: &["gap"],
     offers: OFFERS,
     retired: &[figure::Retired::view("history", "lanes")],
     legend: &FULL_LEGEND,

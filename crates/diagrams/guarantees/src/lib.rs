@@ -86,6 +86,7 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     panes: lanes::PANES,
     labels: summary::LABELS,
+    minor_labels: &["idempotence", "authentication", "meet-rule"],
     offers: OFFERS,
     retired: &[
         Retired::view("chain", "guarantees"),

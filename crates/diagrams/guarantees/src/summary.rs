@@ -55,10 +55,16 @@ pub fn draw(picture: &Lanes<'_>, scene: &mut Scene) {
         (Color::Yellow, tr!("state of a guarantee" => "weakened")),
         (Color::Red, tr!("state of a guarantee" => "lost")),
     ];
-    summary::draw_key(scene, key, &colors);
+    let table = if RULE.is_hidden(scene) {
+        area
+    } else {
+        summary::draw_key(scene, key, &colors);
+        table
+    };
     let (names, grid) = table.split_left(7.3 * text.label.font.size);
     let columns = services(picture, (grid.w / COLUMN_WIDTH_MIN) as usize - 1);
-    let axes: Vec<_> = Axis::ALL.into_iter().filter(|it| whole.offers(*it)).collect();
+    let has_row = |it: &Axis| whole.offers(*it) && !LABELS[*it as usize].is_hidden(scene);
+    let axes: Vec<_> = Axis::ALL.into_iter().filter(has_row).collect();
     let row = |area: Rect, index| area.row(index, axes.len() + 1, table.h * 0.012);
     let column = |index| grid.column(index, columns.len() + 1, grid.w * 0.012);
     for (index, &axis) in axes.iter().enumerate() {

@@ -57,10 +57,11 @@ pub fn draw([threat, invariant]: [Wording; 2], view: &AttemptView<'_>, scene: &m
         let header = Rect { h: if link < EVIDENCE { row.h } else { line }, ..row }.inset(8.0, 0.0);
         let [name, mut rest] =
             header.columns([Fixed(6.4 * text.heading.font.size), Share(1.0)], 4.0);
-        draw_label(scene, name, (&LABELS[2 * index], &[]), text.heading.anchor(Anchor::Start));
-        let style = text.label.anchor(Anchor::Start);
-        let label = &LABELS[2 * index + 1];
-        if link == MECHANISM && !view.on && label.renamed(scene).is_some() {
+        let (label, style) = (&LABELS[2 * index + 1], text.label.anchor(Anchor::Start));
+        let is_bare = label.is_hidden(scene);
+        let (name, anchor) = if is_bare { (header, Anchor::Middle) } else { (name, Anchor::Start) };
+        draw_label(scene, name, (&LABELS[2 * index], &[]), text.heading.anchor(anchor));
+        if link == MECHANISM && !view.on && !is_bare && label.renamed(scene).is_some() {
             let note = tr!("state of a mechanism" => "(off)");
             let (own, end) = rest.split_left(rest.w - text_width(note, style.font) - 2.0);
             scene.fit_text(end, &[note], style);
@@ -93,8 +94,8 @@ pub fn draw([threat, invariant]: [Wording; 2], view: &AttemptView<'_>, scene: &m
 /// Draws the evidence and the action of the complete certificate, and beside them those of the run.
 fn draw_cases(view: &AttemptView<'_>, evidence: [Rect; 2], action: [Rect; 2], scene: &mut Scene) {
     let (text, (mark_width, mark_height)) = (scene.typography(), this_run_size(scene));
-    let [[name, complete], [mark, own]] =
-        evidence.map(|cell| cell.rows([Fixed(mark_height), Share(1.0)], 3.0));
+    let title = Fixed(if CERTIFICATE.is_hidden(scene) { 0.0 } else { mark_height });
+    let [[name, complete], [mark, own]] = evidence.map(|cell| cell.rows([title, Share(1.0)], 3.0));
     draw_label(scene, name, (&CERTIFICATE, &[]), text.label.anchor(Anchor::Start));
     view.draw_complete(complete, scene);
     mark_this_run(scene, Point::new(mark.x + mark_width / 2.0, mark.center().y));

@@ -65,10 +65,15 @@ pub fn draw(curve: &Curve<'_>, report: &ClusterReport<'_>, scene: &mut Scene) {
     let (area, text, settings) = (summary::area(scene), scene.typography(), &curve.params.values);
     let area = draw_fault_note(report, area, scene);
     let line = text.label.font.line_height();
+    // A thumbnail has no key and no round trips.
+    let has_notes = !Label::THIS_RUN.is_hidden(scene);
+    let note = Fixed(if has_notes { line } else { 0.0 });
     let [top, body, ticks, title, key] =
-        area.rows([Fixed(line), Share(1.0), Fixed(line), Fixed(line), Fixed(line)], 2.0);
+        area.rows([Fixed(line), Share(1.0), Fixed(line), Fixed(line), note], 2.0);
     let colors = [(Color::Green, tr!("May be stale")), (Color::Blue, tr!("Never stale"))];
-    summary::draw_key(scene, key, &colors);
+    if has_notes {
+        summary::draw_key(scene, key, &colors);
+    }
     let (names, tracks) = body.split_left((area.w * 0.34).max(140.0));
     let levels =
         ROWS.map(|row| if row.contains(&settings.level) { settings.level } else { row[0] });
@@ -93,10 +98,13 @@ pub fn draw(curve: &Curve<'_>, report: &ClusterReport<'_>, scene: &mut Scene) {
     for (index, (level, bar)) in levels.into_iter().zip(bars).enumerate() {
         let [name, row] = [names, body].map(|it| it.row(index, ROWS.len(), 0.0));
         let [first, second] = name.centered(name.w, 2.0 * line).rows([Share(1.0); 2], 0.0);
+        let first = if has_notes { first } else { name.centered(name.w, line) };
         let short = if level.is_linearizable() { tr!("Linearizable") } else { "" };
         let style = text.label.anchor(Anchor::Start);
         draw_wordings(scene, first, (&LABELS[index], &[names::title(level), short]), style.bold());
-        scene.fit_text(second, &[round_trips(level)], style.muted());
+        if has_notes {
+            scene.fit_text(second, &[round_trips(level)], style.muted());
+        }
         draw_point(&axis, row, (level, bar), level == settings.level, scene);
         scene.add_hit(bar.hit(curve.params, row));
     }

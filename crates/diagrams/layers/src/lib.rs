@@ -93,6 +93,7 @@ pub static ENTRY: Entry = Entry {
     panes: layers_map::PANES,
     retired_panes: layers_map::RETIRED_PANES,
     labels: layers_map::LABELS,
+    minor_labels: &["limit-examples", "pattern-examples", "protocol-examples"],
     legend: &FULL_LEGEND,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     faults: &[

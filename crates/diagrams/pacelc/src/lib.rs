@@ -126,6 +126,7 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     panes: leaf::PANES,
     labels: summary::LABELS,
+    minor_labels: &["pa-products", "pc-products", "el-products", "ec-products"],
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     bare_shows_sketch: false,

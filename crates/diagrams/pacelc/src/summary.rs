@@ -59,6 +59,7 @@ fn draw_leaf(tree: &Tree<'_>, (index, card): (usize, &Card), area: Rect, scene: 
     card.add_hits(area, "", settings, scene);
     let (is_narrow, overhang) = (area.w < 150.0, this_run_size(scene).1 / 2.0);
     let names = products::HEIGHT * if area.w < 185.0 { 2.0 } else { 1.5 };
+    let names = if card.leaf.examples.is_hidden(scene) { 0.0 } else { names };
     let share = if settings.is_steady() { 1.9 } else { 1.1 };
     let spans = [Share(1.0), Share(share), Fixed(names + 2.0), Fixed(overhang - 2.0)];
     let [title, result, names, _] = area.inset(1.5, 3.0).rows(spans, 1.0);

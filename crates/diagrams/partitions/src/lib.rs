@@ -77,6 +77,14 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     panes: draw::PANES,
     labels: draw::LABELS,
+    minor_labels: &[
+        "heading",
+        "healthy-sign",
+        "degraded-sign",
+        "flapping-sign",
+        "one-way-sign",
+        "full-sign",
+    ],
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     claims: &[

@@ -59,8 +59,9 @@ pub fn draw(run: &VotingRun, now: Time, scene: &mut Scene) {
     let (text, bounds) =
         (scene.typography(), scene.bounds().inset(1.0, 1.0).centered(SIZE_MAX.0, SIZE_MAX.1));
     let [name, note] = [text.heading, text.label].map(|it| it.font.line_height());
+    let notes = Fixed(if NOTES[0].is_hidden(scene) { 0.0 } else { note });
     let [names, notes, _, area, tail] =
-        bounds.rows([Fixed(name), Fixed(note), Fixed(4.0), Share(1.0), Fixed(note + 10.0)], 0.0);
+        bounds.rows([Fixed(name), notes, Fixed(4.0), Share(1.0), Fixed(note + 10.0)], 0.0);
     for index in 0..COLUMNS.len() {
         draw_label(scene, names.column(index, 3, 4.0), (&NAMES[index], &[]), text.heading);
         draw_label(scene, notes.column(index, 3, 4.0), (&NOTES[index], &[]), text.note);
@@ -160,7 +161,7 @@ impl Tree<'_> {
             }
             self.draw_edge(scene, row, (tie, &branch), (1.0, Style::stroke(Color::Gray, 1.25)));
             let rect = branch.draw(scene, self.place(row + 1, &branch), self.radius).rect;
-            if row == 0 && scene.panes.len() == 1 {
+            if row == 0 && scene.panes.len() == 1 && !NOTES[0].is_hidden(scene) {
                 let (value, name) = (bit(1 - value), marked(voter));
                 let [long, short] =
                     [tr!("voter {name} misses a {value}"), tr!("a {value} is late for {name}")];

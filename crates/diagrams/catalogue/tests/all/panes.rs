@@ -8,8 +8,8 @@ use crate::view_checks::texts;
 use content::languages;
 use figure::image::{PrintOptions, print_scene};
 use figure::names::LABEL_LENGTH_MAX;
-use figure::panes::SUMMARY;
-use figure::{Entry, Figure, Pane};
+use figure::panes::{Label, SUMMARY};
+use figure::{Entry, Figure, Frame, Pane};
 use machine::Time;
 use params::Link;
 use scene::{Scene, Unfitted};
@@ -77,11 +77,11 @@ fn scenes(figure: &mut Figure) -> Vec<(String, Scene)> {
 }
 
 /// Returns the texts that are small, overlap something, or leave their pane.
-fn illegible_texts(scene: &Scene) -> Vec<String> {
+fn illegible_texts(scene: &Scene, size_min: f32) -> Vec<String> {
     let areas = scene.panes.iter().map(|pane| pane.area.inset(-OVERHANG_MAX, -OVERHANG_MAX));
     let outside = texts(scene).filter(|(.., rect)| !areas.clone().any(|it| it.covers(*rect)));
     let outside = outside.map(|(_, text, _)| format!("{text:?} leaves its pane"));
-    let others = [scene.illegible_texts(TEXT_MIN), scene.covered_texts()].concat();
+    let others = [scene.illegible_texts(size_min), scene.covered_texts()].concat();
     outside.chain(others).chain(scene.validate().err()).collect()
 }
 
@@ -94,7 +94,7 @@ fn legibility_problems(allows_truncation: bool) -> Vec<String> {
             let is_wrong =
                 |it: &&Unfitted| !allows_truncation || matches!(it, Unfitted::Dropped(_));
             let unfitted = scene.unfitted.iter().filter(is_wrong).map(|it| format!("{it:?}"));
-            let found = unfitted.chain(illegible_texts(&scene));
+            let found = unfitted.chain(illegible_texts(&scene, TEXT_MIN));
             problems.extend(found.map(|it| format!("{}, {name}: {it}", figure.entry().id)));
         }
     };
@@ -237,20 +237,50 @@ fn an_authors_long_label_wraps_or_is_recorded_as_unfitted() {
                     && !unfitted.contains(word.as_str())
             };
             let cut = words.iter().filter(is_cut_silently).map(|it| format!("{it} is cut short"));
-            let found = cut.chain(illegible_texts(&scene));
+            let found = cut.chain(illegible_texts(&scene, TEXT_MIN));
             problems.extend(found.map(|it| format!("{}, {name}: {it}", entry.id)));
         }
     }
     assert_none(&problems);
 }
 
-/// Returns the number of words with at least three letters in a step's picture.
+#[test]
+fn a_thumbnail_has_only_its_main_labels_and_leaves_the_figure_unchanged() {
+    const FRAME: Frame = Frame { width: 360.0, height: 290.0, view: 0, zoom: 1.0 };
+    // The frame is lower than the tallest pane with its margins, which shrinks by 4%.
+    const SCALED_TEXT_MIN: f32 = 12.4;
+    const WORDS_MAX: usize = 30;
+    let mut problems = Vec::new();
+    for entry in with_panes() {
+        for id in entry.minor_labels {
+            assert!(entry.labels.iter().any(|it| it.id == *id), "{}: no label {id}", entry.id);
+        }
+        let (mut figure, mut scene) = (start(entry, "", None), Scene::default());
+        let before = draw(&mut figure, 0, PAGE_SIZES[0]).items;
+        figure.draw_thumbnail(FRAME, &mut scene);
+        assert!(draw(&mut figure, 0, PAGE_SIZES[0]).items == before, "{} has changed", entry.id);
+        let text = all_text(&scene);
+        assert!(!text.contains(Label::THIS_RUN.text), "{}: {text}", entry.id);
+        assert!((1..=WORDS_MAX).contains(&count_words(&scene)), "{}: {text}", entry.id);
+        let unfitted = scene.unfitted.iter().map(|it| format!("{it:?}"));
+        let found = unfitted.chain(illegible_texts(&scene, SCALED_TEXT_MIN));
+        problems.extend(found.map(|it| format!("{}: {it}", entry.id)));
+    }
+    assert_none(&problems);
+}
+
+/// Returns the number of words with at least three letters.
+fn count_words(scene: &Scene) -> usize {
+    let is_word = |word: &&str| word.chars().filter(|it| it.is_alphabetic()).count() >= 3;
+    all_text(scene).split_whitespace().filter(is_word).count()
+}
+
+/// Returns the number of words in a step's picture.
 fn word_count(step: &Step) -> usize {
     let mut figure = open(&step.link);
     finish(&mut figure);
     figure.seek(step.at);
-    let is_word = |word: &&str| word.chars().filter(|it| it.is_alphabetic()).count() >= 3;
-    all_text(&draw(&mut figure, 0, PAGE_SIZES[0])).split_whitespace().filter(is_word).count()
+    count_words(&draw(&mut figure, 0, PAGE_SIZES[0]))
 }
 
 /// Returns true if the picture changes while a guide plays a step.

@@ -154,8 +154,13 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
             .map_or(name.to_owned(), |number| tr!("numbered title" => "{number}. {name}"));
         let style = if color.is_some() { style.middle() } else { style.middle().muted() };
         let long = if index < 2 { translate(LABELS[index].text) } else { &title };
-        draw_wordings(scene, lines[0], (&LABELS[index], &[long, &title]), style.bold());
-        if !tokens.iter().any(|(.., token)| token.contains(lines[1].center())) {
+        // A thumbnail has no descriptions, so a name is in the middle of the room above any lease.
+        let is_bare = Label::THIS_RUN.is_hidden(scene);
+        let token = tokens.iter().find(|(.., token)| token.overlaps(rect));
+        let free = token.map_or(rect, |(.., token)| Rect { h: token.y - rect.y, ..rect });
+        let room = if is_bare { free.centered(lines[0].w, lines[0].h) } else { lines[0] };
+        draw_wordings(scene, room, (&LABELS[index], &[long, &title]), style.bold());
+        if !is_bare && !tokens.iter().any(|(.., token)| token.contains(lines[1].center())) {
             scene.fit_text(lines[1], &wordings, style);
         }
         let target = EvidenceTarget::Stage(text::state_symbol(state));

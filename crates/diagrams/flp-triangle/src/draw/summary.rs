@@ -182,6 +182,7 @@ impl Summary<'_> {
         let (texts, text, run) = (&TEXTS[corner], scene.typography(), self.run(corner));
         let is_chosen = self.chosen == Some(corner);
         let has_rule = is_chosen && run.has_voters || texts.rule.renamed(scene).is_some();
+        let has_rule = has_rule && !texts.rule.is_hidden(scene);
         let CardSize { padding, line, row, .. } = self.size;
         let rect = self.card(corner, self.size.height(has_rule, is_chosen));
         card::draw_outline(scene, rect, is_chosen);
@@ -221,6 +222,7 @@ impl Summary<'_> {
         let room = rect.inset(2.0, self.size.padding / 2.0 + 1.0);
         let (name, note) = room.split_top(text.heading.font.line_height());
         let shorter = [tr!("all agree"), tr!("all decide"), tr!("any delay")][corner];
+        let name = if texts.meaning.is_hidden(scene) { room } else { name };
         draw_label(scene, name, (&texts.name, &[]), text.heading);
         draw_label(scene, note, (&texts.meaning, &[shorter]), text.label);
     }

@@ -138,7 +138,7 @@ impl StateMachine<'_> {
         let (inner, heading) = (rect.inset(3.0, 1.0), text.heading);
         // An author's long name takes the line of the built-in promise too.
         let is_long = label.renamed(scene).is_some_and(|it| text_width(it, heading.font) > inner.w);
-        if is_long && note.renamed(scene).is_none() {
+        if is_long && note.renamed(scene).is_none() || note.is_hidden(scene) {
             return draw_label(scene, inner, (&label, &[]), heading);
         }
         let heights = [heading, text.label].map(|it| it.font.line_height());

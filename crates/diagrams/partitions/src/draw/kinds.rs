@@ -37,7 +37,8 @@ pub fn draw(current: FaultKind, scene: &mut Scene) {
     let (area, text, mark) = (summary::area(scene), scene.typography(), this_run_size(scene));
     let is_wide = area.w >= COLUMNS_WIDTH_MIN;
     let area = area.centered(area.w, if is_wide { area.h.min(290.0) } else { area.h });
-    let [heading, cards] = area.rows([Fixed(text.label.font.line_height()), Share(1.0)], 5.0);
+    let heading = if HEADING.is_hidden(scene) { 0.0 } else { text.label.font.line_height() };
+    let [heading, cards] = area.rows([Fixed(heading), Share(1.0)], 5.0);
     draw_label(scene, heading, (&HEADING, &[]), text.label);
     let (count, name_style) = (FaultKind::ALL.len(), text.label.bold());
     for (index, (kind, labels)) in FaultKind::ALL.into_iter().zip(LABELS.chunks(2)).enumerate() {
@@ -46,6 +47,8 @@ pub fn draw(current: FaultKind, scene: &mut Scene) {
         let (inner, line) = (card.inset(4.0, if is_wide { 8.0 } else { 2.0 }), Fixed(mark.1));
         let [name, link, sign, run] = if is_wide {
             inner.rows([Share(1.0), Share(1.3), Share(1.4), line], 4.0)
+        } else if labels[1].is_hidden(scene) {
+            inner.columns([Share(1.0), Share(1.0), Fixed(0.0), Fixed(0.0)], 0.0)
         } else {
             let [name, middle, sign] = inner.columns([Share(1.0), Share(0.95), Share(1.15)], 4.0);
             let [link, run] =

@@ -44,6 +44,7 @@ pub fn draw(params: &Settings, branch: Option<&Branch>, scene: &mut Scene) {
         let heading = Fixed(text.heading.font.line_height());
         let [name, examples, run] =
             band.inset(8.0, band.h * 0.07).rows([heading, Share(1.0), Fixed(mark_height)], 1.0);
+        let name = if labels[1].is_hidden(scene) { band } else { name };
         draw_label(scene, name, (&labels[0], &[]), text.heading);
         draw_label(scene, examples, (&labels[1], &[]), text.label);
         if let Some(node) = branch.map(|branch| branch[layer]) {
