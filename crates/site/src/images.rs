@@ -20,7 +20,7 @@ pub const NARROW_POSTER_SIZE: (u16, u16) = (368, 330);
 pub const NARROW_POSTER: &str = "poster-narrow.svg";
 
 /// The size of a diagram's picture on the front page, where it is shown at about this size.
-pub const THUMBNAIL_SIZE: (u16, u16) = (360, 290);
+pub const THUMBNAIL_SIZE: (u16, u16) = (360, 310);
 
 /// The file name of that picture, in the diagram's folder.
 pub const THUMBNAIL: &str = "thumbnail.svg";

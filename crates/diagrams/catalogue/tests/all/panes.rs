@@ -77,11 +77,11 @@ fn scenes(figure: &mut Figure) -> Vec<(String, Scene)> {
 }
 
 /// Returns the texts that are small, overlap something, or leave their pane.
-fn illegible_texts(scene: &Scene, size_min: f32) -> Vec<String> {
+fn illegible_texts(scene: &Scene) -> Vec<String> {
     let areas = scene.panes.iter().map(|pane| pane.area.inset(-OVERHANG_MAX, -OVERHANG_MAX));
     let outside = texts(scene).filter(|(.., rect)| !areas.clone().any(|it| it.covers(*rect)));
     let outside = outside.map(|(_, text, _)| format!("{text:?} leaves its pane"));
-    let others = [scene.illegible_texts(size_min), scene.covered_texts()].concat();
+    let others = [scene.illegible_texts(TEXT_MIN), scene.covered_texts()].concat();
     outside.chain(others).chain(scene.validate().err()).collect()
 }
 
@@ -94,7 +94,7 @@ fn legibility_problems(allows_truncation: bool) -> Vec<String> {
             let is_wrong =
                 |it: &&Unfitted| !allows_truncation || matches!(it, Unfitted::Dropped(_));
             let unfitted = scene.unfitted.iter().filter(is_wrong).map(|it| format!("{it:?}"));
-            let found = unfitted.chain(illegible_texts(&scene, TEXT_MIN));
+            let found = unfitted.chain(illegible_texts(&scene));
             problems.extend(found.map(|it| format!("{}, {name}: {it}", figure.entry().id)));
         }
     };
@@ -237,7 +237,7 @@ fn an_authors_long_label_wraps_or_is_recorded_as_unfitted() {
                     && !unfitted.contains(word.as_str())
             };
             let cut = words.iter().filter(is_cut_silently).map(|it| format!("{it} is cut short"));
-            let found = cut.chain(illegible_texts(&scene, TEXT_MIN));
+            let found = cut.chain(illegible_texts(&scene));
             problems.extend(found.map(|it| format!("{}, {name}: {it}", entry.id)));
         }
     }
@@ -246,9 +246,7 @@ fn an_authors_long_label_wraps_or_is_recorded_as_unfitted() {
 
 #[test]
 fn a_thumbnail_has_only_its_main_labels_and_leaves_the_figure_unchanged() {
-    const FRAME: Frame = Frame { width: 360.0, height: 290.0, view: 0, zoom: 1.0 };
-    // The frame is lower than the tallest pane with its margins, which shrinks by 4%.
-    const SCALED_TEXT_MIN: f32 = 12.4;
+    const FRAME: Frame = Frame { width: 360.0, height: 310.0, view: 0, zoom: 1.0 };
     const WORDS_MAX: usize = 30;
     let mut problems = Vec::new();
     for entry in with_panes() {
@@ -263,7 +261,7 @@ fn a_thumbnail_has_only_its_main_labels_and_leaves_the_figure_unchanged() {
         assert!(!text.contains(Label::THIS_RUN.text), "{}: {text}", entry.id);
         assert!((1..=WORDS_MAX).contains(&count_words(&scene)), "{}: {text}", entry.id);
         let unfitted = scene.unfitted.iter().map(|it| format!("{it:?}"));
-        let found = unfitted.chain(illegible_texts(&scene, SCALED_TEXT_MIN));
+        let found = unfitted.chain(illegible_texts(&scene));
         problems.extend(found.map(|it| format!("{}: {it}", entry.id)));
     }
     assert_none(&problems);
