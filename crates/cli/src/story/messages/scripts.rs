@@ -86,7 +86,6 @@ const EXPLORED: &[(Condition, &[&str])] = &[
             "figure/canvas.js",
             "figure/edits.js",
             "figure/fault-test.js",
-            "figure/moments.js",
             "figure/objects.js",
             "figure/panel.js",
             "figure/reason.js",
