@@ -129,7 +129,7 @@ fn the_glide_after_a_step_is_neither_painted_whole_nor_reported_in_every_frame()
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_track_fits_the_story_and_still_reaches_the_end_of_the_run() {
-    let reader = Reader::without_motion("quorums/");
+    let reader = Reader::without_motion("quorums/?example=two-quorums");
     let fits = "const { min, max } = document.querySelector('.track input'); \
                 return min > 0 && max < 2.5e6";
     reader.wait_for("the story's track", fits);
