@@ -11,7 +11,7 @@ use consistency::{History, Status};
 use machine::Progress;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, OpId};
-use protocols::store::txn::invariants::{self, ExternalConsistency};
+use protocols::store::txn::invariants;
 use protocols::store::txn::{
     Decision, Note, Ops, Outcome, Reads, Server, State, Timestamp, Transactions,
 };
@@ -226,5 +226,54 @@ impl Observer<Transactions> for TxnRecorder {
             ))
         };
         self.violation = invariants::ALL.iter().find_map(check);
+    }
+}
+
+/// A checker for external consistency, which is given client events in true-time order. A
+/// transaction that starts after another has committed must have the later timestamp (Corbett et
+/// al. 2012, section 4.1.2). A snapshot never counts as the earlier transaction, because its
+/// timestamp may still be in the future when it ends.
+#[derive(Clone, Debug, Default)]
+pub struct ExternalConsistency {
+    /// The committed transaction with the latest timestamp, excluding snapshots.
+    last: Option<(Timestamp, OpId)>,
+    open: Vec<OpenTransaction>,
+}
+
+/// A transaction in progress.
+#[derive(Clone, Copy, Debug)]
+struct OpenTransaction {
+    id: OpId,
+    snapshot: bool,
+    /// The latest committed transaction at the time that this one started.
+    before: Option<(Timestamp, OpId)>,
+}
+
+impl ExternalConsistency {
+    /// Records the start of a transaction, and discards the client's previous unfinished
+    /// transaction.
+    pub fn begin(&mut self, id: OpId, snapshot: bool) {
+        self.open.retain(|open| open.id.client != id.client);
+        self.open.push(OpenTransaction { id, snapshot, before: self.last });
+        debug_assert!(self.open.len() <= usize::from(u8::MAX), "a client has one at a time");
+    }
+
+    /// Records the end of a transaction, with its timestamp if it committed. Returns an explanation
+    /// if the timestamp violates external consistency.
+    pub fn end(&mut self, id: OpId, committed: Option<Timestamp>) -> Option<String> {
+        let index = self.open.iter().position(|open| open.id == id)?;
+        let OpenTransaction { snapshot, before, .. } = self.open.swap_remove(index);
+        let at = committed?;
+        if !snapshot {
+            self.last = self.last.max(Some((at, id)));
+        }
+        let (earlier_at, earlier) = before?;
+        // A snapshot sees writes at its own timestamp.
+        let is_ordered = if snapshot { earlier_at <= at } else { earlier_at < at };
+        (!is_ordered).then(|| {
+            format!(
+                "{id} began after {earlier} had committed at {earlier_at}, and committed at {at}"
+            )
+        })
     }
 }

@@ -188,8 +188,6 @@ fn fault_free_decisions_take_the_expected_message_delays() {
     let mut paxos = Paxos::new(vec![1, 0, 0, 1, 0]);
     paxos.proposers = Proposers::Any([NodeId(0)].into_iter().collect());
     paxos.retry = Time::s(1)..=Time::s(1);
-    let round_trips = [0, 100, 100, 100, 100].map(Time::ms);
-    assert_eq!(paxos.latency(&round_trips), Some([Time::ms(100); 2]));
     assert_eq!(fault_free_decision_times(paxos), [Some(Time::ms(1_200)), Some(Time::ms(1_250))]);
     let (inputs, detector) = (vec![1, 0, 0, 1, 0], Detector::Commanded);
     let expected = [Some(Time::ms(150)), Some(Time::ms(200))];

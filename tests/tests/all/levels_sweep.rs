@@ -6,7 +6,7 @@ use consistency::Status;
 use consistency::history::session::Guarantee;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Note, OpId, Pace, Process, System, Workload};
-use protocols::store::levels::{Level, Levels, WriteConcern};
+use protocols::store::levels::{Level, Levels, State, WriteConcern};
 use sampling::{scaled, seeds};
 use sim::{
     Clock, Delay, Intervention, Network, Observer, PlannedIntervention, RandomCrashes, Rng, Setup,
@@ -69,7 +69,7 @@ impl Observer<System<Levels>> for Recorder {
                 Some(Process::Server(state)) => Some(state),
                 _ => None,
             });
-            self.lease_broken |= levels.is_lease_broken(&servers.collect::<Vec<_>>());
+            self.lease_broken |= is_lease_broken(levels, &servers.collect::<Vec<_>>());
         }
         let raft = state.raft();
         for index in self.committed + 1..=raft.commit_index() {
@@ -317,4 +317,12 @@ fn a_pause_between_the_lease_check_and_the_reply_allows_stale_reads() {
         |levels: &Levels| (0..300).any(|seed| !run(&pausing(levels, seed)).1.is_linearizable());
     assert!(stale(&store(Level::Lease)));
     assert!(!stale(&store(Level::ReadIndex)));
+}
+
+/// Returns true if one server holds a lease while another leads a later term. This cannot happen if
+/// clock drift stays within its bound and no process is paused.
+fn is_lease_broken(levels: &Levels, servers: &[&State]) -> bool {
+    let leads_later =
+        |term| servers.iter().any(|it| it.raft().is_leader() && it.raft().term() > term);
+    servers.iter().any(|holder| levels.holds_lease(holder) && leads_later(holder.raft().term()))
 }

@@ -209,14 +209,14 @@ fn a_record_moves_to_where_it_is_written() {
     let server = Pnuts::new(SERVERS, Time::ms(161), ReadMode::Any);
     // Key 0 begins at A; D writes it five times.
     let writes = (1..=5).map(|n| request(Time::s(n), 3, Request::write(0))).collect();
-    let (_, recorder) = run(&fault_free(server.clone(), writes));
+    let (_, recorder) = run(&fault_free(server, writes));
     let latencies = recorder.outcomes.iter().zip(1..).map(|((at, _, outcome), n)| {
         assert_eq!(*outcome, Outcome::Written);
         *at - Time::s(n)
     });
-    let write = |master| server.latency(NodeId(3), NodeId(master), &round_trip).write;
-    assert_eq!(latencies.collect::<Vec<_>>(), [write(0), write(0), write(0), write(3), write(3)]);
-    assert_eq!((write(0), write(3)), (Time::ms(122), Time::ms(1)));
+    let at_home = round_trip(NodeId(3), NodeId(3));
+    let through_a = at_home + round_trip(NodeId(3), NodeId(0));
+    assert_eq!(latencies.collect::<Vec<_>>(), [through_a, through_a, through_a, at_home, at_home]);
 }
 
 #[test]

@@ -6,11 +6,11 @@ use consistency::history::transactions::IsolationLevel;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{OpId, Pace};
 use protocols::store::txn::latency::{self, ShardLatency};
-use protocols::store::txn::{Clocks, Outcome, Transactions};
+use protocols::store::txn::{Clocks, Outcome, Timestamp, Transactions};
 use sampling::seeds;
 use sim::{Clock, Delay, Input, Intervention, Network, RandomCrashes, Rng, Setup, World};
 use std::sync::Mutex;
-use suite::txn::{TxnRecorder, between_regions, run, servers};
+use suite::txn::{ExternalConsistency, TxnRecorder, between_regions, run, servers};
 use xtask::tools::in_parallel;
 
 /// The time at which faults stop and all partitions heal.
@@ -81,7 +81,9 @@ fn with_faults(seed: u64, clocks: Clocks) -> Setup<Transactions> {
     network.duplication = Ratio::percent(rng.below(4));
     let mut setup = Setup::new(machine.clone(), nodes, seed, network);
     setup.clocks = (0..nodes).map(|_| skewed_clock(&mut rng, 10)).collect();
-    setup.colocated_with = machine.region_representatives();
+    // A partition separates whole regions, each represented by its server of the first shard.
+    let representative = |node| machine.server(0, machine.region(NodeId(node as u8)));
+    setup.colocated_with = (0..machine.processes()).map(representative).collect();
     setup.crashes = (rng.below(4) > 0).then(|| RandomCrashes {
         among: NodeSet::first(nodes),
         mean_interval: Time::ms(u64::from(400 + rng.below(3_000))),
@@ -322,4 +324,17 @@ fn two_phase_commit_waits_for_a_lost_coordinator() {
     assert_eq!((recorder.violation.as_ref(), recorder.replay(&world)), (None, None));
     let later = recorder.ended.values().filter(|(at, _)| *at > Time::s(10)).count();
     assert!(later > 0, "transactions resume after the coordinator restarts");
+}
+
+#[test]
+fn external_consistency_follows_real_time_order() {
+    let at = |ms| Timestamp::at(Time::ms(ms));
+    let ids = [1, 2, 3].map(|client| OpId { client: NodeId(client), number: 1 });
+    let mut order = ExternalConsistency::default();
+    order.begin(ids[0], false);
+    order.begin(ids[1], false);
+    assert_eq!(order.end(ids[0], Some(at(9))), None);
+    assert_eq!(order.end(ids[1], Some(at(5))), None, "they overlap");
+    order.begin(ids[2], true);
+    assert!(order.end(ids[2], Some(at(8))).is_some());
 }

@@ -21,7 +21,6 @@ mod propose;
 
 use crate::consensus::{Bit, Consensus, Note};
 use crate::detector::{self, Detector, DetectorHost, Heartbeat, Suspicions};
-use crate::latency;
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Time};
 use std::ops::RangeInclusive;
 
@@ -252,16 +251,6 @@ impl Paxos {
             quorums: [majority; 2],
             disabled: None,
         }
-    }
-
-    /// Returns the latency of each phase for an uncontested proposer with these round-trip times to
-    /// the acceptors. A leader that has run phase 1 for all future decisions pays only for phase 2.
-    #[must_use]
-    pub fn latency(&self, round_trips: &[Time]) -> Option<[Time; 2]> {
-        let phase = |quorum: u8| {
-            latency::quorum_latency(round_trips, |answered| answered.len() >= usize::from(quorum))
-        };
-        Some([phase(self.quorums[0])?, phase(self.quorums[1])?])
     }
 
     /// Returns the only process that may start this ballot.

@@ -19,7 +19,6 @@ mod record;
 
 pub use record::{Record, Version};
 
-use crate::latency::Latency;
 use crate::store::client::admission::{Admission, AdmissionRecord, admit};
 use crate::store::client::{self, Key, Op, OpId, Outcome, Server, ServerEvent, Session};
 use crate::store::reason::{Obstacle, Reason, Source};
@@ -168,22 +167,6 @@ impl Pnuts {
     pub fn new(servers: u8, round_trip: Time, read: ReadMode) -> Self {
         let sync = Time::ms(50).max(round_trip / 2);
         Self { servers, write_region: None, read, moves_after: 3, sync, clients_move: false }
-    }
-
-    /// Returns the latencies of a client whose home replica is `home`, while `master` is the master
-    /// of the record. `round_trip` gives the round trip between two servers. For a server and
-    /// itself, it gives the round trip between a client and its home replica.
-    #[must_use]
-    pub fn latency(
-        &self,
-        home: NodeId,
-        master: NodeId,
-        round_trip: &dyn Fn(NodeId, NodeId) -> Time,
-    ) -> Latency {
-        let to_home = round_trip(home, home);
-        let at_master = if home == master { to_home } else { to_home + round_trip(home, master) };
-        let read = if self.read == ReadMode::Latest { at_master } else { to_home };
-        Latency { read, write: at_master }
     }
 
     /// Returns the servers that consider themselves the master of a record. There is at most one,

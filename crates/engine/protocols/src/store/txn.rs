@@ -182,14 +182,6 @@ impl Transactions {
         index % self.raft.servers
     }
 
-    /// Returns, for each process, the first shard's server in the same region. This lets a
-    /// partition separate whole regions.
-    #[must_use]
-    pub fn region_representatives(&self) -> Vec<NodeId> {
-        let nodes = (0..self.processes()).map(|node| NodeId(node as u8));
-        nodes.map(|node| self.server(0, self.region(node))).collect()
-    }
-
     /// Returns the server of a shard in a region.
     #[must_use]
     pub fn server(&self, shard: u8, region: u8) -> NodeId {

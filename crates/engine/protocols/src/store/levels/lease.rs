@@ -84,16 +84,6 @@ impl Levels {
             && self.is_round_acknowledged(state, oldest.max(1))
     }
 
-    /// Returns true if one server holds a lease while another leads a later term. This cannot
-    /// happen if clock drift stays within its bound and no process is paused.
-    #[must_use]
-    pub fn is_lease_broken(&self, servers: &[&State]) -> bool {
-        let leads_later = |term| {
-            servers.iter().any(|server| server.raft.is_leader() && server.raft.term() > term)
-        };
-        servers.iter().any(|holder| self.holds_lease(holder) && leads_later(holder.raft.term()))
-    }
-
     /// Returns true if a quorum, including the leader, has acknowledged this round or a later one.
     pub(super) fn is_round_acknowledged(&self, state: &State, round: u32) -> bool {
         let others = state.acked_rounds.iter().filter(|&&acked| acked >= round);

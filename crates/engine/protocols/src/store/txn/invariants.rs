@@ -1,7 +1,6 @@
 //! The invariants of the transaction protocol, as functions over the servers' shard states.
 
 use super::{Server, Timestamp};
-use crate::store::client::OpId;
 
 /// An invariant that compares one server with all running servers.
 pub type Invariant = crate::invariant::Invariant<fn(&Server, &[&Server]) -> Option<String>>;
@@ -79,60 +78,11 @@ pub fn closed_timestamp(server: &Server, others: &[&Server]) -> Option<String> {
     None
 }
 
-/// A checker for external consistency, which is given client events in true-time order. A
-/// transaction that starts after another has committed must have the later timestamp (Corbett et
-/// al. 2012, section 4.1.2). A snapshot never counts as the earlier transaction, because its
-/// timestamp may still be in the future when it ends.
-#[derive(Clone, Debug, Default)]
-pub struct ExternalConsistency {
-    /// The committed transaction with the latest timestamp, excluding snapshots.
-    last: Option<(Timestamp, OpId)>,
-    open: Vec<OpenTransaction>,
-}
-
-/// A transaction in progress.
-#[derive(Clone, Copy, Debug)]
-struct OpenTransaction {
-    id: OpId,
-    snapshot: bool,
-    /// The latest committed transaction at the time that this one started.
-    before: Option<(Timestamp, OpId)>,
-}
-
-impl ExternalConsistency {
-    /// Records the start of a transaction, and discards the client's previous unfinished
-    /// transaction.
-    pub fn begin(&mut self, id: OpId, snapshot: bool) {
-        self.open.retain(|open| open.id.client != id.client);
-        self.open.push(OpenTransaction { id, snapshot, before: self.last });
-        debug_assert!(self.open.len() <= usize::from(u8::MAX), "a client has one at a time");
-    }
-
-    /// Records the end of a transaction, with its timestamp if it committed. Returns an explanation
-    /// if the timestamp violates external consistency.
-    pub fn end(&mut self, id: OpId, committed: Option<Timestamp>) -> Option<String> {
-        let index = self.open.iter().position(|open| open.id == id)?;
-        let OpenTransaction { snapshot, before, .. } = self.open.swap_remove(index);
-        let at = committed?;
-        if !snapshot {
-            self.last = self.last.max(Some((at, id)));
-        }
-        let (earlier_at, earlier) = before?;
-        // A snapshot sees writes at its own timestamp.
-        let is_ordered = if snapshot { earlier_at <= at } else { earlier_at < at };
-        (!is_ordered).then(|| {
-            format!(
-                "{id} began after {earlier} had committed at {earlier_at}, and committed at {at}"
-            )
-        })
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::super::{Record, State, Timer, Transaction, Transactions};
     use super::*;
-    use crate::store::client::Op;
+    use crate::store::client::{Op, OpId};
     use crate::store::raft;
     use machine::{Effects, Event, Machine, NodeId, Time};
 
@@ -202,17 +152,5 @@ mod tests {
         };
         assert_eq!(check(write(11)), None);
         assert!(check(write(10)).is_some());
-    }
-
-    #[test]
-    fn external_consistency_follows_real_time_order() {
-        let ids = [1, 2, 3].map(|client| OpId { client: NodeId(client), number: 1 });
-        let mut order = ExternalConsistency::default();
-        order.begin(ids[0], false);
-        order.begin(ids[1], false);
-        assert_eq!(order.end(ids[0], Some(at(9))), None);
-        assert_eq!(order.end(ids[1], Some(at(5))), None, "they overlap");
-        order.begin(ids[2], true);
-        assert!(order.end(ids[2], Some(at(8))).is_some());
     }
 }
