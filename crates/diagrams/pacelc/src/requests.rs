@@ -4,7 +4,7 @@
 //! start on a healthy network. Each leaf shows a [`Tally`] of its branch.
 
 use super::random_faults::RandomFault;
-use figure::{Measurement, Weighting};
+use figure::Measurement;
 use machine::{NodeId, Time};
 use protocols::store::client::Op;
 use sim::LossReason;
@@ -251,7 +251,7 @@ impl Tally {
         match self.is_weighted(whole) {
             // No weight can change a share of zero.
             true if part == 0 => Measurement::share(0.0),
-            true => Measurement::share(rate).weighted(Weighting::Time),
+            true => Measurement::share(rate).weighted_by_time(),
             false => Measurement::count(part, whole),
         }
     }

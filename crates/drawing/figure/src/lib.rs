@@ -78,7 +78,7 @@ pub use crate::live::{
     Removal, SufficientFault, second_link,
 };
 pub use crate::live::{FIRST_VERSION, Former};
-pub use crate::measurement::{MeasuredValue, Measurement, Weighting};
+pub use crate::measurement::{MeasuredValue, Measurement};
 pub use crate::milestone::{Milestone, MilestoneId, MilestoneResult};
 pub use crate::mistakes::unknown_diagram;
 pub use crate::narration::{Cue, KeyMessage, Narration, Reason, sentences};

@@ -25,7 +25,7 @@ pub struct MeasuredValue {
     quantity: Quantity,
     precision: Precision,
     retries: usize,
-    weighting: Option<Weighting>,
+    is_weighted: bool,
     is_noisy: bool,
 }
 
@@ -44,15 +44,6 @@ enum Precision {
     LowerBound,
 }
 
-/// The weights of the requests in a share or a median.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Weighting {
-    /// A request counts for the time that it takes from its client, and all clients count equally.
-    Time,
-    /// All clients count equally, however many requests they send.
-    Client,
-}
-
 impl Measurement {
     fn of(quantity: Quantity) -> Self {
         let precision = Precision::Measured;
@@ -60,7 +51,7 @@ impl Measurement {
             quantity,
             precision,
             retries: 0,
-            weighting: None,
+            is_weighted: false,
             is_noisy: false,
         })
     }
@@ -114,10 +105,11 @@ impl Measurement {
         self.qualified(|value| value.retries = retries)
     }
 
-    /// Marks a value as weighted: `28 % (weighted by time)`.
+    /// Marks a value as weighted: `28 % (weighted by time)`. A request counts for the time that it
+    /// takes from its client, and all clients count equally.
     #[must_use]
-    pub fn weighted(self, weighting: Weighting) -> Self {
-        self.qualified(|value| value.weighting = Some(weighting))
+    pub fn weighted_by_time(self) -> Self {
+        self.qualified(|value| value.is_weighted = true)
     }
 
     /// Marks a value as too noisy to rank, if `is_noisy`: `38 ms in these runs`.
@@ -153,12 +145,8 @@ impl Measurement {
     #[must_use]
     pub fn describe_briefly(self, phrase: impl FnOnce(String) -> String) -> String {
         let Self::Value(measured) = self else { return self.describe(phrase) };
-        let value = Self::Value(MeasuredValue { weighting: None, ..measured }).describe(phrase);
-        match measured.weighting {
-            None => value,
-            Some(Weighting::Time) => tr!("{value} (by time)"),
-            Some(Weighting::Client) => tr!("{value} (by client)"),
-        }
+        let value = Self::Value(MeasuredValue { is_weighted: false, ..measured }).describe(phrase);
+        if measured.is_weighted { tr!("{value} (by time)") } else { value }
     }
 }
 
@@ -191,11 +179,7 @@ impl MeasuredValue {
         if self.is_noisy {
             value = tr!("{value} in these runs");
         }
-        match self.weighting {
-            None => value,
-            Some(Weighting::Time) => tr!("{value} (weighted by time)"),
-            Some(Weighting::Client) => tr!("{value} (weighted by client)"),
-        }
+        if self.is_weighted { tr!("{value} (weighted by time)") } else { value }
     }
 }
 
@@ -219,7 +203,7 @@ mod tests {
         assert_eq!(time.with_retries(2).to_string(), "1.2 s, 2 retries");
         assert_eq!(time.predicted().to_string(), "~1.2 s");
         assert_eq!(time.at_least().noisy_if(true).to_string(), "≥ 1.2 s in these runs");
-        let share = Measurement::share(0.284).weighted(Weighting::Time);
+        let share = Measurement::share(0.284).weighted_by_time();
         assert_eq!(share.describe(|it| format!("{it} fail")), "28 % fail (weighted by time)");
         assert_eq!(share.describe_briefly(|it| it), "28 % (by time)");
         assert_eq!(Measurement::share(0.004).to_string(), "< 1 %");
