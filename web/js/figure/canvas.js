@@ -149,8 +149,7 @@ export class Stage {
 
   /** True if the picture does not depend on the playhead. */
   get isTimeless() {
-    const { still, views } = this.figure.entry;
-    return still || Boolean(views[this.view]?.timeless);
+    return Boolean(this.figure.entry.views[this.view]?.timeless);
   }
 
   /** @param {number} view the index of the view whose tab the reader has selected */

@@ -151,7 +151,7 @@ impl Comparison {
         match self.runs[0].clock() {
             // Such a diagram counts each step as one second.
             Clock::Steps(name) => format!("{} {}", translate(name), at.as_us() / 1_000_000),
-            Clock::Time | Clock::Static => format!("{at} s"),
+            Clock::Time => format!("{at} s"),
         }
     }
 

@@ -173,7 +173,7 @@ impl Slides {
 
 /// Returns true if a view does not change over time.
 fn is_timeless(entry: &Entry, view: usize) -> bool {
-    entry.clock == Clock::Static || entry.tabs().nth(view).is_some_and(|view| view.timeless)
+    entry.tabs().nth(view).is_some_and(|view| view.timeless)
 }
 
 /// Returns a shot's time as the playback bar shows it. A timeless view has none.
@@ -182,7 +182,7 @@ fn clock_text(figure: &Figure, shot: &Shot) -> String {
     match figure.clock() {
         _ if is_timeless(figure.entry(), shot.view) => String::new(),
         Clock::Steps(step) => format!("{} {}", translate(step), seconds.floor()),
-        Clock::Time | Clock::Static => format!("{seconds:.2} s"),
+        Clock::Time => format!("{seconds:.2} s"),
     }
 }
 

@@ -128,7 +128,7 @@ fn compute(
 fn moment(clock: Clock, at: Time) -> String {
     match clock {
         Clock::Steps(name) => format!("{name} {at}"),
-        Clock::Time | Clock::Static => format!("{at} s"),
+        Clock::Time => format!("{at} s"),
     }
 }
 

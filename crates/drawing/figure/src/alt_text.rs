@@ -1,7 +1,7 @@
 //! The alt text of a picture: a few sentences that describe the run at the playhead.
 
 use crate::sketch::Drawing;
-use crate::{Clock, Figure, MAIN_VIEW, sentences};
+use crate::{Figure, MAIN_VIEW, sentences};
 use i18n::{tr, translate};
 
 /// Describes the picture of `view` at the playhead: its state, the latest event and the result.
@@ -12,9 +12,8 @@ pub fn alt_text(figure: &Figure, view: usize, with_result: bool) -> String {
     if let Some(Drawing { describe, .. }) = figure.drawing(view) {
         return figure.sheet().map_or_else(str::to_owned, |sheet| describe(sheet, figure.now()));
     }
-    let is_timeless = entry.clock == Clock::Static
-        || entry.is_many_runs(view)
-        || entry.views.get(view).is_some_and(|view| view.timeless);
+    let is_timeless =
+        entry.is_many_runs(view) || entry.views.get(view).is_some_and(|view| view.timeless);
     let cues = if is_timeless { Vec::new() } else { figure.narration_of(view).cues };
     let event = cues.into_iter().rfind(|cue| cue.at <= figure.now()).map(|cue| cue.text);
     let crate::Report { headline, caption: finding, .. } = figure.report();

@@ -319,8 +319,6 @@ pub enum Gesture {
 pub enum Clock {
     /// Virtual time.
     Time,
-    /// No unit: the diagram is static and has no playhead.
-    Static,
     /// Discrete steps with this name, such as "delivery". Step n takes effect at second n.
     Steps(&'static str),
 }

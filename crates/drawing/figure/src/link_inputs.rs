@@ -49,7 +49,7 @@ pub fn describe_time(clock: Clock, at: Time) -> String {
             let (step, number) = (translate(name), at.as_us() / Time::s(1).as_us());
             tr!("numbered step" => "{step} {number}")
         }
-        Clock::Time | Clock::Static => format!("{at} s"),
+        Clock::Time => format!("{at} s"),
     }
 }
 

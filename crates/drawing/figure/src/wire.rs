@@ -76,8 +76,6 @@ pub struct Schema {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     timed_when: Option<(&'static str, &'static str)>,
-    /// True if the diagram has no playhead.
-    still: bool,
     /// Usage instructions for the picture.
     hint: &'static str,
     /// The drag gesture the picture supports.
@@ -112,7 +110,7 @@ impl Schema {
     #[must_use]
     pub fn of(entry: &Entry) -> Self {
         let clock = match entry.clock {
-            Clock::Time | Clock::Static => None,
+            Clock::Time => None,
             Clock::Steps(name) => Some(translate(name)),
         };
         Self {
@@ -125,7 +123,6 @@ impl Schema {
             specs: entry.specs.iter().map(Parameter::of).collect(),
             clock,
             timed_when: entry.timed_when,
-            still: entry.clock == Clock::Static,
             hint: entry.shown_hint(),
             gesture: Some(entry.gesture).filter(|gesture| *gesture != Gesture::Idle),
             views: entry.tabs().map(View::translated).collect(),

@@ -22,7 +22,7 @@ fn texts(figure: &Figure) -> Vec<String> {
 #[test]
 fn every_page_has_playback_controls() {
     for entry in catalogue::ENTRIES {
-        assert!(entry.clock != figure::Clock::Static && !entry.views[0].timeless, "{}", entry.id);
+        assert!(!entry.views[0].timeless, "{}", entry.id);
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::helpers::{assert_none, finish, intervene, open, opening, selected, visible_controls};
 use figure::PlaybackCommand::{Keep, OfferReplay, ReplayToResult};
-use figure::{Change, Clock, CueKind, Director, Figure, Frame, Narration, PlaybackState, Reaction};
+use figure::{Change, CueKind, Director, Figure, Frame, Narration, PlaybackState, Reaction};
 use machine::Time;
 use params::Kind;
 use scene::{Point, Scene, Target};
@@ -67,7 +67,7 @@ fn a_replay_starts_with_the_request_whose_outcome_differs_from_before_the_drag()
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn every_main_choice_replays_a_part_of_its_run() {
-    for entry in selected().into_iter().filter(|entry| entry.clock != Clock::Static) {
+    for entry in selected() {
         let link = crate::lessons::full(entry.id);
         for spec in visible_controls(&open(&link)) {
             let values = match spec.kind {
