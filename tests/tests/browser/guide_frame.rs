@@ -157,7 +157,6 @@ fn a_double_click_on_next_does_not_skip_a_question() {
     assert!(reader.is_shown(".caption .answers"));
 }
 
-
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_short_phone_shows_the_essentials_at_once_and_keeps_the_picture_in_view() {

@@ -171,7 +171,8 @@ fn figure_numbers_continue_across_chapters() {
 #[test]
 fn a_figure_in_a_fold_takes_no_number_from_the_main_path() {
     let figure = block("cap?len=1s\ncaption = Five");
-    let fold = |inside: &str| format!("\n<details>\n<summary>More</summary>\n\n{inside}\n</details>\n\n");
+    let fold =
+        |inside: &str| format!("\n<details>\n<summary>More</summary>\n\n{inside}\n</details>\n\n");
     let nested = fold(&(fold(&figure) + &figure));
     let chapter = format!("{figure}{nested}`<details>`\n\n{figure}{}", fold(&figure));
     for book in [HTML, PAPER] {
