@@ -9,8 +9,6 @@
 use super::designs::DesignCache;
 use super::draw::Chart;
 use super::finding::{Finding, FrontierOutcome, user_values};
-use super::followed_request::FollowedRequests;
-use super::map::Live;
 use super::measure;
 use super::narration;
 use super::params::{Axis, Params};
@@ -32,11 +30,9 @@ use figure::{
 use i18n::tr;
 use machine::{Ratio, Time};
 use params::Warning;
-use scene::{Color, Point, Scene, Style, Target};
+use scene::{Color, Scene, Style, Target};
 use sim::Input;
-use store_kit::cluster::{
-    ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, shared_view,
-};
+use store_kit::cluster::{ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, Run, shared_view};
 use store_kit::geography::{ClientPlacement, Map, draw_map};
 use store_kit::setups;
 
@@ -49,7 +45,6 @@ pub struct Frontier {
     designs: DesignCache,
     grid: GridCache,
     map: Map,
-    followed_requests: FollowedRequests,
     picture: Picture,
 }
 
@@ -133,7 +128,7 @@ impl ClusterDiagram for Frontier {
         if at.params.values.compares_quorums() {
             return quorums::narrate(at);
         }
-        narration::narrate(at, self.followed_requests.shown(at.params))
+        narration::narrate(at)
     }
 
     /// The axes change only the chart, so the run is kept if nothing else has changed.
@@ -148,15 +143,7 @@ impl ClusterDiagram for Frontier {
     }
 
     /// Keeps the designs, because the cache discards those that no longer fit the parameters.
-    fn on_new_run(&mut self) {
-        self.followed_requests = FollowedRequests::default();
-    }
-
-    fn on_checked(&mut self, params: &Params, report: Option<&ClusterReport<'_>>) {
-        let report = report.filter(|_| !params.values.compares_quorums());
-        self.followed_requests =
-            report.map_or_default(|report| FollowedRequests::of(params, report));
-    }
+    fn on_new_run(&mut self) {}
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
         !params.values.compares_quorums() && self.designs.get_mut(params).work(events)
@@ -170,10 +157,6 @@ impl ClusterDiagram for Frontier {
         let (params, run, area) = (context.params, context.run, scene.bounds());
         let view = ViewId::of(frame);
         scene.rect(area, 0.0, Style::fill(Color::Surface));
-        if view != ViewId::Frontier {
-            // Other views have no replica to drag.
-            self.picture.forget_places();
-        }
         if view == ViewId::Messages {
             return context.draw_view(shared_view::MESSAGES, area, frame.zoom, scene);
         } else if params.values.compares_quorums() {
@@ -186,13 +169,9 @@ impl ClusterDiagram for Frontier {
         let user_values = user_values(params, &designs, &context.monitor.report(run, Time::MAX));
         scene.is_provisional = !designs.are_all_measured();
         let is_detailed = view != ViewId::Frontier;
-        let chart = Chart { params, designs: &designs, user_values, is_detailed, has_models: true };
+        let chart = Chart { params, designs: &designs, user_values, is_detailed };
         match view {
-            ViewId::Frontier => {
-                let (live, followed_request) =
-                    (Live::new(run, context.monitor), self.followed_requests.shown(params));
-                self.picture.draw(&chart, &live, followed_request, &self.map, context.play, scene);
-            }
+            ViewId::Frontier => self.picture.draw(&chart, context.play.is_playing, scene),
             ViewId::Map => {
                 let (sites, better) = (params.texts.sites(), designs.better(params.values.axes()));
                 let better_leader = better
@@ -201,7 +180,7 @@ impl ClusterDiagram for Frontier {
                     .filter(|region| *region != sites.servers[sites.leader]);
                 draw_map(&mut context, &self.map, better_leader, (area, frame.zoom), scene);
             }
-            _ => _ = chart.draw(area, scene),
+            _ => chart.draw(area, scene),
         }
     }
 
@@ -209,11 +188,7 @@ impl ClusterDiagram for Frontier {
         if at.params.values.compares_quorums() {
             return Box::new(QuorumOutcome::of(at.params, &at.report, &self.grid.get(at.params)));
         }
-        Box::new(FrontierOutcome {
-            at,
-            designs: self.designs.get(at.params),
-            followed_request: self.followed_requests.shown(at.params),
-        })
+        Box::new(FrontierOutcome { at, designs: self.designs.get(at.params) })
     }
 
     fn promises(params: &Params, id: &str) -> bool {
@@ -305,19 +280,11 @@ impl ClusterDiagram for Frontier {
         design.map(|design| menu_item(design.plan.query(&sites.matrix))).into_iter().collect()
     }
 
-    fn drag_action(&self, params: &Params, trail: &[Point]) -> Option<Action> {
-        self.picture.drag_action(params, trail)
-    }
-
     fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {
         if params.values.compares_quorums() {
             return Some(self.grid.get(params).table(params));
         }
-        Some(text_alternative::text_alternative(
-            params,
-            &self.designs.get(params),
-            self.followed_requests.shown(params),
-        ))
+        Some(text_alternative::text_alternative(params, &self.designs.get(params)))
     }
 }
 

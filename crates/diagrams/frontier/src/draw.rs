@@ -5,16 +5,12 @@
 //! axes, so the region that theorems rule out lies at the origin. Each label avoids the marks
 //! and labels before it, but may cover dots.
 
-mod bar;
 mod dots;
 mod impossible;
 mod named;
 
-pub use bar::Geometry;
-
 use super::designs::{Designs, Scope};
 use super::finding::Finding;
-use super::map::WAITING;
 use super::measurement::Measurement;
 use super::params::{Axis, Params};
 use super::scale;
@@ -52,13 +48,6 @@ pub const SYMBOLS: &[LegendSymbol] = &[
             scene.rect(Rect::around(MIDDLE, 12.0, 6.0), 0.0, IMPOSSIBLE);
         },
     ),
-    symbol("waiting-time", tr!(const "route and duration of one request"), |scene| {
-        scene.line(
-            MIDDLE.offset(-12.0, 0.0),
-            MIDDLE.offset(12.0, 0.0),
-            Style::stroke(WAITING, 4.0),
-        );
-    }),
     symbol("uncertainty", tr!(const "uncertainty of your design's values"), |scene| {
         scene.rect(Rect::around(MIDDLE, 12.0, 6.0), 3.0, UNCERTAINTY);
     }),
@@ -114,13 +103,11 @@ pub struct Chart<'a> {
     pub user_values: [Option<f64>; 2],
     /// True to add the secondary bounds and the designs that are not linearizable.
     pub is_detailed: bool,
-    /// True to mark the models of real systems.
-    pub has_models: bool,
 }
 
 impl Chart<'_> {
     /// Draws the chart.
-    pub fn draw(&self, area: Rect, scene: &mut Scene) -> Geometry {
+    pub fn draw(&self, area: Rect, scene: &mut Scene) {
         let (axes, designs) = (self.params.values.axes(), self.designs);
         let is_user_linearizable = designs
             .user_design()
@@ -150,13 +137,8 @@ impl Chart<'_> {
         let impossible = canvas.draw_impossible();
         canvas.draw_dots();
         let user = self.user_values[0].zip(self.user_values[1]).map(|(x, y)| canvas.point([x, y]));
-        let better = if let Finding::Behind(_, better) = rank { Some(better) } else { None };
-        let (rect, layer) = (canvas.plot.rect, canvas.scene.items.len());
         if !self.is_detailed {
             canvas.draw_uncertainty();
-            for mark in user.into_iter().chain(better.map(|it| canvas.position(it))) {
-                canvas.reserve_bar(mark);
-            }
         }
         let timeout = canvas.draw_timeout();
         let line = canvas.draw_frontier(&frontier, Scope::Linearizable);
@@ -190,7 +172,6 @@ impl Chart<'_> {
             canvas.add_dot_hits();
             canvas.draw_key();
         }
-        Geometry { rect, axes, ends, layer, user }
     }
 
     /// Returns the largest value that axis number `index` must show. The frontier counts only once

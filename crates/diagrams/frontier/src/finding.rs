@@ -6,12 +6,10 @@
 
 use super::designs::Designs;
 use super::diagram::Frontier;
-use super::followed_request::{FollowedRequest, MOMENT};
 use super::measurement::{Coverage, Measurement};
 use super::params::{Axis, Params};
-use super::ranking::describe_gain;
 use super::reason;
-use super::trials::{Period, first_period_end};
+use super::trials::Period;
 use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, VerdictStatus, sentences};
 use i18n::tr;
 use machine::Time;
@@ -19,8 +17,8 @@ use scene::chart::format_short;
 use std::cell::Ref;
 use store_kit::cluster::{ClusterAt, ClusterDiagram, ClusterReport};
 
-/// The share of the user's value below which a better design's gain is large.
-const LARGE_GAIN: f64 = 0.7;
+/// The time at which the playhead rests.
+const MOMENT: Time = Time::s(3);
 /// The number of characters for which a result's sentence has room.
 const SENTENCE_MAX: usize = 105;
 
@@ -121,8 +119,6 @@ pub struct FrontierOutcome<'a> {
     pub at: ClusterAt<'a, Frontier>,
     /// The designs.
     pub designs: Ref<'a, Designs>,
-    /// The request that the main picture follows.
-    pub followed_request: Option<&'a FollowedRequest>,
 }
 
 impl FrontierOutcome<'_> {
@@ -145,32 +141,6 @@ impl FrontierOutcome<'_> {
         let is_known = matches!(self.finding(), Finding::TimedOut(_) | Finding::Unanswered(_));
         (!is_known && report.availability().status == VerdictStatus::Violated)
             .then(|| tr!("This run also violates availability.").to_owned())
-    }
-
-    /// Describes the better design's gain on the axis of the followed request, if that gain is
-    /// large.
-    fn drawn_gain(&self) -> Option<String> {
-        let axis = Some(self.followed_request?.axis())
-            .filter(|it| self.at.params.values.axes().contains(it))?;
-        let Finding::Behind(own, better) = self.finding() else { return None };
-        (better.value(axis) < LARGE_GAIN * own.value(axis))
-            .then(|| describe_gain(own, better, [axis; 2]))
-    }
-
-    /// Explains why the diamond ignores the followed request, if random faults have hit a late
-    /// request.
-    fn omitted_request(&self) -> Option<String> {
-        let (params, followed_request) = (self.at.params, self.followed_request?);
-        let end = first_period_end(&params.values, params.texts.sites());
-        let is_omitted =
-            followed_request.ended > end && params.values.axes().contains(&followed_request.axis());
-        (is_omitted && matches!(self.finding(), Finding::TooNoisy)).then(|| {
-            tr!(
-                "The diamond covers only the first {time} s of each run, so it misses the slow \
-                 request on the map.",
-                time = scene::number::seconds(end.as_us(), 1)
-            )
-        })
     }
 
     /// Returns the result without the violations of the main run.
@@ -217,7 +187,6 @@ impl Outcome for FrontierOutcome<'_> {
 
     fn moment(&self) -> Option<Time> {
         Some(MOMENT.min(self.at.params.values.length))
-            .max(self.followed_request.map(|followed_request| followed_request.ended))
     }
 
     fn reason(&self) -> Option<Reason> {
@@ -225,13 +194,12 @@ impl Outcome for FrontierOutcome<'_> {
     }
 
     fn explanation(&self) -> Option<Explanation> {
-        let usual = self.finding().explanation(self.at.params, &self.designs)?;
-        Some(Explanation { cause: self.omitted_request().unwrap_or(usual.cause), ..usual })
+        self.finding().explanation(self.at.params, &self.designs)
     }
 
     fn caption(&self) -> String {
-        let gain = || self.drawn_gain().unwrap_or_else(|| self.rank_headline().sentence);
-        let result = || sentences(tr!("Each dot is a database design."), &gain());
+        let result =
+            || sentences(tr!("Each dot is a database design."), &self.rank_headline().sentence);
         self.explanation().map_or_else(result, |it| it.cause)
     }
 }

@@ -15,9 +15,9 @@
 //! - `designs` schedules the measurements and computes the frontier.
 //! - `finding` decides if the user's design is on the frontier, and `ranking` words that result.
 //! - `measure` samples the user's design for the sliders' curves.
-//! - `picture` draws the panes, `map` draws one design, and `placement` edits it.
+//! - `picture` draws the panes, and `placement` edits a design on the map.
 //! - `summary` draws the three zones.
-//! - `followed_request` chooses the request that travels on a map, and `reason` answers "Why?".
+//! - `reason` answers "Why?".
 //! - `draw` draws the chart, and `bounds` defines the regions that theorems rule out.
 //! - `scale` chooses the ranges of the axes, and `narration` describes the main run.
 //! - `text_alternative` presents the chart as a table.
@@ -36,8 +36,6 @@ mod bounds;
 mod diagram;
 mod draw;
 mod finding;
-mod followed_request;
-mod map;
 mod measure;
 mod narration;
 mod params;
@@ -73,6 +71,7 @@ pub static ENTRY: Entry = Entry {
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,
     panes: picture::PANES,
+    retired_panes: picture::RETIRED_PANES,
     labels: summary::LABELS,
     minor_labels: &["gap"],
     offers: OFFERS,

@@ -1,4 +1,4 @@
-//! Moves a replica or the leader of the user's design, by a drag or from a region's menu.
+//! Moves a replica or the leader of the user's design, from a region's menu on the map.
 
 use diagram_kit::target::MapTarget;
 use figure::{Action, MenuItem};
@@ -6,14 +6,11 @@ use i18n::tr;
 use scene::Target;
 use store_kit::geography::Sites;
 
-/// Returns the action that takes replica number `server` to a region. If that region already has a
-/// replica, only the leader's role can move.
-pub fn move_action(sites: &Sites, server: usize, region: usize) -> Action {
+/// Returns the action that takes replica number `server` to a region that has no replica.
+fn move_action(sites: &Sites, server: usize, region: usize) -> Action {
     let mut servers = sites.servers.clone();
-    let leader = if server == sites.leader { region } else { servers[sites.leader] };
-    if !servers.contains(&region) {
-        servers[server] = region;
-    }
+    servers[server] = region;
+    let leader = servers[sites.leader];
     let id = |region: usize| sites.matrix.regions()[region].id.as_str();
     let ids: Vec<&str> = servers.into_iter().map(id).collect();
     Action::Set(format!("in={}&lead={}", ids.join("."), id(leader)))

@@ -201,7 +201,7 @@ impl Finding<'_> {
 }
 
 /// Describes the larger of the two improvements from `user_design` to `better`.
-pub fn describe_gain(user_design: &Measurement, better: &Measurement, axes: [Axis; 2]) -> String {
+fn describe_gain(user_design: &Measurement, better: &Measurement, axes: [Axis; 2]) -> String {
     let gain =
         |axis| (user_design.value(axis) - better.value(axis)) / user_design.value(axis).max(1e-3);
     let [x, y] = axes;

@@ -16,16 +16,6 @@ targets! {
         PreviousDesign = "previous",
         /// The confidence intervals of the user's design under random faults.
         Uncertainty = "uncertainty",
-        /// The heading of the map of the user's design.
-        UserMap = "your-map",
-        /// The map of the design with which the user's is compared.
-        RivalMap = "rival-map",
-        /// The bar of the request that travels on the user's map.
-        Request = "request",
-        /// An arrow of that request's route, by the id of its message.
-        Hop(u32) = "hop",
-        /// The bar of the request that travels on the other map.
-        RivalRequest = "rival-request",
         /// The box around the replicas that have stored the write.
         WriteQuorum = "write-quorum",
         /// The box around the replicas that have answered the read.

@@ -2,19 +2,13 @@
 //! products, and the designs on the frontier.
 
 use super::designs::{Designs, Scope};
-use super::followed_request::FollowedRequest;
 use super::measurement::Measurement;
-use super::narration::{ending, opening};
 use super::params::{Axis, Params};
-use figure::{TextAlternative, sentences};
+use figure::TextAlternative;
 use i18n::tr;
 
 /// Returns a table of the user's design, the products and the designs on the frontier.
-pub fn text_alternative(
-    params: &Params,
-    designs: &Designs,
-    followed_request: Option<&FollowedRequest>,
-) -> TextAlternative {
+pub fn text_alternative(params: &Params, designs: &Designs) -> TextAlternative {
     let matrix = &params.texts.sites().matrix;
     let row = |design: &Measurement, label: &str| {
         let mut row = vec![label.to_owned(), design.plan.description(matrix)];
@@ -38,16 +32,11 @@ pub fn text_alternative(
     let mut header =
         vec![tr!("design").to_owned(), tr!("store and regions (leader first)").to_owned()];
     header.extend(Axis::ALL.iter().map(|axis| axis.title()));
-    let mut caption = tr!(
+    let caption = tr!(
         "{done} of {count} design measured"
             | "{done} of {count} designs measured" % designs.count(),
         done = designs.measured().count()
     );
-    if let Some(followed_request) = followed_request {
-        let request =
-            sentences(&opening(params.texts.sites(), followed_request), &ending(followed_request));
-        caption = sentences(&tr!("title as a sentence" => "{caption}."), &request);
-    }
     TextAlternative {
         caption,
         header,

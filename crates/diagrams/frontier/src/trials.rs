@@ -20,7 +20,7 @@ use figure::curves::percent;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use sim::{Input, Intervention, Observer, SimEvent, World};
 use store_kit::cluster::param_groups::{Clients, Faults, Pace, Partition};
-use store_kit::cluster::{Cluster, ClusterConfig, HistoryRecorder, Run, Trial};
+use store_kit::cluster::{Cluster, ClusterConfig, HistoryRecorder, Trial};
 use store_kit::geography::{Sites, UNSCALED};
 use store_kit::setups;
 
@@ -130,18 +130,18 @@ impl Observer<Cluster<AnyStore>> for TrialObserver {
 const PERIOD: Time = Time::s(3);
 
 /// Returns the time at which a run stops measuring latencies, and loses a region.
-pub fn first_period_end(settings: &Settings, sites: &Sites) -> Time {
+fn first_period_end(settings: &Settings, sites: &Sites) -> Time {
     // A slower network needs a longer period for the same number of requests.
     setups::client_start_time(sites) + PERIOD * settings.network.scale.max(UNSCALED) / UNSCALED
 }
 
-/// Passes the configuration of run number `run` of a design to `build`.
-fn with_config<T>(
+/// Builds the trial of a design with seed number `run`, without the loss of a region.
+fn base_trial(
     params: &Params,
     plan: &Plan,
     run: u64,
-    build: impl FnOnce(ClusterConfig<'_, AnyStore>) -> T,
-) -> T {
+    periods: Periods,
+) -> Trial<Periods, AnyStore> {
     let mut sites = params.texts.sites().clone();
     sites.move_replicas(&plan.regions);
     let settings = &params.values;
@@ -150,7 +150,7 @@ fn with_config<T>(
     let clients = &Clients { pace: Pace::Closed, ..settings.clients.clone() };
     let faults = Faults { partition: Partition::None, ..settings.faults };
     let servers = sites.servers.len();
-    build(ClusterConfig {
+    let config = ClusterConfig {
         server: plan.store.build(&sites, clients.timeout),
         servers: servers as u64,
         network: &sites,
@@ -161,15 +161,8 @@ fn with_config<T>(
         has_initial_write: false,
         length: end,
         seed: settings.seed + run,
-    })
-}
-
-/// Builds a run of a design's first period, with a record of its messages.
-pub fn preview_run(params: &Params, plan: &Plan, events: u64) -> Run<AnyStore> {
-    with_config(params, plan, 0, |config| {
-        ClusterConfig { length: config.length - PERIOD, ..config }
-            .run_with_message_log(Vec::new(), events)
-    })
+    };
+    config.trial(periods, end)
 }
 
 /// Builds the runs that measure a design with seed number `run`.
@@ -184,7 +177,7 @@ fn runs_of_seed(params: &Params, plan: &Plan, run: u64) -> impl Iterator<Item = 
 /// Builds one run of a design. The first replica crashes between the two periods.
 fn trial(params: &Params, plan: &Plan, run: u64, periods: Periods) -> DesignRun {
     let Trial { key, mut setup, mut end, record: recorder } =
-        with_config(params, plan, run, |config| config.trial(periods, config.length));
+        base_trial(params, plan, run, periods);
     let crash_at = end - PERIOD;
     if periods == Periods::First {
         end = crash_at;

@@ -147,13 +147,9 @@ fn the_result_counts_every_failed_request_of_the_picture() {
 }
 
 #[test]
-fn frontier_tells_one_read_from_the_averaged_latencies() {
+fn the_map_of_frontier_calls_its_times_usual() {
     let mut figure = run("frontier");
     figure.seek(Time::s(3));
-    let text = caption(&figure);
-    let time = text.strip_prefix("This read took ");
-    let time = time.and_then(|it| it.strip_suffix(". The diamond averages 3 runs.")).expect(&text);
-    assert!(picture(&mut figure, "designs").contains(&format!("this read: {time}")));
     let map = picture(&mut figure, "map");
     assert!(map.contains("from Singapore: usual round trips"), "{map}");
 }

@@ -63,7 +63,6 @@ fn no_button_covers_the_better_design_and_the_models_follow_it() {
     assert!(!texts.contains("Flexible Paxos model, 5 replicas\nleader in"), "{texts}");
     click(&mut figure, &target);
     figure::image::run_to_end(&mut figure);
-    assert!(picture(&mut figure, "designs").contains("Frankfurt\nleader"));
     let texts = picture(&mut figure, "products");
     assert!(texts.contains("Your design, 3 replicas\nread 160 ms, write 188 ms"), "{texts}");
     assert!(texts.contains("Flexible Paxos model, 5 replicas\nleader in Frankfurt"), "{texts}");

@@ -452,7 +452,7 @@ fn the_ends_of_the_fault_sliders_keep_a_frontier() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn a_label_is_nearest_to_its_own_mark() {
-    let mut figure = opened(&format!("{}&panes=chart,stage", search_example().link));
+    let mut figure = opened(&search_example().link);
     finish(&mut figure);
     for size in [(640.0, 400.0), (720.0, 400.0), (820.0, 420.0), (902.0, 460.0), (1200.0, 600.0)] {
         let scene = crate::first_screen::draw(&mut figure, 0, size);

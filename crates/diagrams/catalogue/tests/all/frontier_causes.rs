@@ -107,14 +107,7 @@ fn the_design_that_the_answer_to_why_names_is_better() {
 fn the_default_run_has_this_narration() {
     let cues = bounded_run(&catalogue::frontier::ENTRY, "frontier").narration().cues;
     let texts: Vec<_> = cues.into_iter().map(|cue| cue.text.replace('\u{a0}', " ")).collect();
-    let expected = [
-        "The slowest read so far starts in Singapore.",
-        "Singapore forwards the request to the leader in Virginia.",
-        "The answer travels from Virginia back to Singapore.",
-        "The replica in Singapore answers the user.",
-        "This read took 243 ms. The diamond averages 3 runs.",
-    ];
-    assert_eq!(texts, expected);
+    assert_eq!(texts, ["Your design has 3 replicas. It serves users in 3 regions."]);
 }
 
 #[test]

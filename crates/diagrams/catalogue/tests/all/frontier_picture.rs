@@ -1,24 +1,18 @@
-//! The maps of the search in `frontier`, and the request that ties them to its chart.
+//! The pictures of the search in `frontier`.
 
 use crate::agreeing_texts::picture;
-use crate::first_screen::{SIZES, draw, draw_tabs, picture_problems};
-use crate::helpers::{amount, assert_none, finish, run};
+use crate::first_screen::{SIZES, draw, picture_problems};
+use crate::helpers::{amount, assert_none, finish, open, run};
 use crate::resting::label_problems;
 use figure::{Figure, Frame};
 use machine::Time;
 use scene::metrics::text_width;
-use scene::{Color, Item, Playback, Point, Rect, Scene, Target};
+use scene::{Item, Playback, Point, Rect, Scene, Target};
 
-/// Opens a search without measuring its designs.
-fn opening() -> Figure {
-    let mut figure =
-        run("frontier?y=lost&net=continents&users=iad.dub.lon&in=iad.sea.dub&lead=sea");
-    figure.seek(Time::s(3));
-    figure
-}
+const OUTAGE: &str = "frontier?v=1&y=lost&net=continents&users=iad.dub.lon&in=iad.sea.dub&lead=sea";
 
 fn start() -> Figure {
-    let mut figure = opening();
+    let mut figure = run(OUTAGE);
     finish(&mut figure);
     figure.seek(Time::s(3));
     figure
@@ -28,76 +22,40 @@ fn position(scene: &Scene, label: &str) -> Point {
     scene.hits.iter().find(|hit| hit.label.starts_with(label)).expect(label).rect.center()
 }
 
-/// Returns the end of the bar that is level with a design's mark.
-fn bar_end(scene: &Scene, mark: Point) -> f32 {
-    let end = scene.items.iter().find_map(|item| match item {
-        Item::Line { from, to, style } if style.stroke == Some(Color::Orange) => {
-            [from, to].iter().all(|it| (it.y - mark.y).abs() < 0.01).then_some(to.x)
-        }
-        _ => None,
-    });
-    end.expect("a bar")
-}
-
 #[test]
-fn two_reads_start_together_and_each_bar_ends_at_its_design() {
-    let mut figure = start();
-    let scene = draw(&mut figure, 0, SIZES[0]);
-    let marks = ["Your design:", "Better than yours"].map(|label| position(&scene, label));
-    for mark in marks {
-        assert!((bar_end(&scene, mark) - mark.x).abs() < 12.0, "{mark:?}");
+fn the_search_and_its_retired_panes_open_on_the_chart_alone() {
+    for panes in ["", "&panes=stage", "&panes=rival", "&panes=chart,stage"] {
+        let figure = open(&format!("{OUTAGE}{panes}"));
+        assert_eq!(figure.warnings(), [], "{panes}");
+        assert_eq!(Vec::from_iter(figure.panes().iter().map(|it| it.id)), ["chart"], "{panes}");
     }
-    figure.seek(figure.episode_start() + Time::ms(40));
-    let scene = draw(&mut figure, 0, SIZES[0]);
-    let [own, better] = marks.map(|mark| bar_end(&scene, mark));
-    assert!((own - better).abs() < 0.01 && own < marks[1].x, "{own} {better}");
-    assert_eq!(picture(&mut figure, "designs").matches("this read: 40 ms").count(), 2);
 }
 
 #[test]
-fn dragging_the_leader_or_a_replica_moves_the_diamond() {
+fn moving_the_leader_or_a_replica_moves_the_diamond() {
     let mut figure = start();
-    let mut drag = |from: &str, to: &str| {
-        let scene = draw(&mut figure, 0, SIZES[0]);
-        let action = figure.gesture_action(&[from, to].map(|label| position(&scene, label)));
-        figure.apply_action(&action.expect("a move")).expect("valid settings");
+    let mut choose = |label: &str| {
+        let regions = (0..5).map(|it| Target::parse(&format!("r:{it}")));
+        let item = regions.flat_map(|it| figure.menu(&it)).find(|it| it.label == label);
+        figure.apply_action(&item.expect(label).action).expect("valid settings");
         finish(&mut figure);
         let scene = draw(&mut figure, 0, SIZES[0]);
         assert_ne!(position(&scene, "Your design:"), position(&scene, "Previous design:"));
         (amount(&figure, "own-read"), figure.link(false).to_string())
     };
-    let (read, link) = drag("Replica B", "Replica A");
+    let (read, link) = choose("Move the leader to Virginia");
     assert!(read < 100.0 && link.contains("in=iad.sea.dub&users"), "{read} {link}");
-    let (_, link) = drag("Replica B", "London: no replica");
+    let (_, link) = choose("Move the Seattle replica to London");
     assert!(link.contains("in=iad.lon.dub&users"), "{link}");
 }
 
 #[test]
-fn pointing_at_a_dot_shows_its_placement() {
+fn a_dot_names_its_placement_and_can_be_chosen() {
     let mut figure = start();
     let hits = draw(&mut figure, 0, SIZES[0]).hits;
     let dot = hits.iter().rfind(|hit| hit.target.as_str().starts_with("design:")).expect("a dot");
     assert!(!dot.focusable && !figure.menu(&dot.target).is_empty());
-    let spanner = hits.iter().find(|hit| hit.label.contains("Spanner")).expect("a model");
-    figure.set_highlights(vec![spanner.target.clone()]);
-    for size in SIZES {
-        let hits: Vec<_> =
-            draw_tabs(&mut figure, 0, size).into_iter().flat_map(|it| it.hits).collect();
-        let map = hits.iter().find(|hit| hit.target == Target::parse("rival-map")).expect("a map");
-        assert!(map.label.contains("Frankfurt") && spanner.label.contains(&map.label));
-    }
-}
-
-#[test]
-fn a_lost_read_stays_marked_at_the_result() {
-    let mut figure = opening();
-    figure.adjust("loss", "0.5%");
-    let has_cross =
-        |figure: &mut Figure| draw(figure, 0, SIZES[0]).hits.iter().any(|hit| hit.symbol == "lost");
-    assert!(figure.report().caption.is_some() && has_cross(&mut figure));
-    assert!(picture(&mut figure, "designs").contains("no answer after 1"));
-    figure.seek(figure.episode_start());
-    assert!(!has_cross(&mut figure));
+    assert!(dot.label.contains("; "), "the regions follow the store: {}", dot.label);
 }
 
 #[test]
@@ -116,7 +74,7 @@ fn a_frame_of_a_playback_equals_the_paused_picture() {
 }
 
 #[test]
-fn the_map_is_legible_with_many_replicas_with_faults_and_without_coordinates() {
+fn the_chart_is_legible_with_many_replicas_with_faults_and_without_coordinates() {
     for query in [
         "in=iad.sea.dub.lon.fra.sin.tyo&users=iad.sea.dub.lon.fra.sin.tyo&store=register",
         "part=minority&crash=30&loss=1%",
@@ -126,15 +84,6 @@ fn the_map_is_legible_with_many_replicas_with_faults_and_without_coordinates() {
         let mut figure = run(&format!("frontier?{query}"));
         assert_none(&[picture_problems(&mut figure, 0), label_problems(&mut figure)].concat());
     }
-}
-
-#[test]
-fn at_rest_the_maps_have_the_numbers_of_the_result() {
-    let mut figure = start();
-    assert!(figure.report().caption.expect("a caption").contains("from 151 to 82.2"));
-    let texts = picture(&mut figure, "designs");
-    let times: Vec<_> = texts.lines().filter(|it| it.ends_with(" ms")).collect();
-    assert_eq!(times, ["in the chart: 151 ms", "in the chart: 82.2 ms"]);
 }
 
 #[test]
@@ -149,26 +98,6 @@ fn the_summary_names_its_bound_and_moves_the_design_with_the_latency() {
     let [(texts, usual), (_, slower)] = ["100%", "60%"].map(&mut draw_at);
     assert!(texts.contains("read + write under 35 ms") && texts.contains("Trivial"), "{texts}");
     assert_ne!(usual, slower);
-}
-
-#[test]
-fn the_caption_reports_that_the_diamond_omits_a_late_timeout() {
-    let mut figure = opening();
-    figure.adjust("loss", "0.5%");
-    while figure.report().explanation.is_none() && figure.work_auxiliary(100_000) {}
-    assert!(picture(&mut figure, "designs").contains("no answer after 1"));
-    let caption = figure.report().caption.expect("a caption");
-    assert!(caption.contains("misses the slow request"), "{caption}");
-}
-
-#[test]
-fn a_map_cites_the_chart_only_for_a_time_that_has_an_axis() {
-    let mut figure = start();
-    figure.adjust("x", "stored");
-    finish(&mut figure);
-    figure.seek(Time::s(3));
-    let texts = picture(&mut figure, "designs");
-    assert!(texts.contains("this read: ") && !texts.contains("in the chart"), "{texts}");
 }
 
 #[test]
@@ -207,7 +136,7 @@ fn each_name_among_all_designs_is_nearest_to_its_own_mark() {
 #[test]
 fn each_pane_of_the_search_is_legible() {
     let mut figure = start();
-    for panes in ["chart", "stage", "rival", "summary", "chart,stage"] {
+    for panes in ["chart", "summary", "chart,summary"] {
         figure.set_panes(panes).expect("known panes");
         assert_none(&picture_problems(&mut figure, 0));
     }

@@ -1,7 +1,6 @@
 //! The cloud of all designs, and the additions that only the main picture's chart has.
 
 use super::{Canvas, DOMINATED, NOT_LINEARIZABLE, PRODUCT, UNCERTAINTY};
-use crate::params::Axis;
 use crate::target::FrontierTarget;
 use diagram_kit::parts::label::extent;
 use i18n::tr;
@@ -29,6 +28,7 @@ impl Canvas<'_> {
     pub(super) fn add_dot_hits(&mut self) {
         let (designs, first_mark) =
             (self.chart.designs, self.scene.hits.iter().position(|it| it.focusable));
+        let matrix = &self.chart.params.texts.sites().matrix;
         let marks = self.scene.hits.iter().filter(|it| it.focusable);
         let mut taken: Vec<Rect> = marks.map(|it| it.rect.inset(-DOT_REACH, -DOT_REACH)).collect();
         for number in 0..designs.count() {
@@ -38,7 +38,8 @@ impl Canvas<'_> {
             let at = self.position(design);
             let rect = Rect::around(at, DOT_REACH, DOT_REACH);
             let hit = || {
-                Hit::pointer_only(FrontierTarget::Design(number), design.plan.store.label(), rect)
+                let label = design.plan.description(matrix);
+                Hit::pointer_only(FrontierTarget::Design(number), label, rect)
             };
             if !taken.iter().any(|it| it.contains(at)) {
                 taken.push(rect);
@@ -50,19 +51,6 @@ impl Canvas<'_> {
                 }
             }
         }
-    }
-
-    /// Keeps the labels clear of the bar that will lead to a mark.
-    pub(super) fn reserve_bar(&mut self, mark: Point) {
-        let index = |axis| self.axes.iter().position(|it| *it == axis);
-        let start = match index(Axis::Read).or(index(Axis::Write)) {
-            // A phone needs the room for its labels.
-            _ if self.scene.is_narrow() => return,
-            Some(0) => Point { x: self.plot.rect.x, ..mark },
-            Some(_) => Point { y: self.plot.rect.bottom(), ..mark },
-            None => return,
-        };
-        self.plot.keep_clear(start, mark);
     }
 
     /// Shades the confidence intervals of the user's design if random faults have moved it, so that

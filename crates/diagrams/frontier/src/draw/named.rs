@@ -55,7 +55,7 @@ impl Canvas<'_> {
             self.name(group, groups.iter().all(|it| it.at.y <= group.at.y), rank);
         }
         if let Some(at) = better {
-            // Among the green dots, the label would be far from its mark. The map has the same mark.
+            // Among the green dots, the label would be far from its mark.
             if !self.shows_all {
                 self.label(
                     &[tr!("A better design"), tr!("Better")],
@@ -96,7 +96,7 @@ impl Canvas<'_> {
         groups.extend(user.map(|at| Group { at, has_user: true, products: Vec::new() }));
         // Among green dots or in a narrow cloud, the main picture has no room for the models.
         let is_crowded = self.shows_all || (self.scene.is_narrow() && !is_sparse(self.axes));
-        let has_room = self.chart.is_detailed || self.chart.has_models && !is_crowded;
+        let has_room = self.chart.is_detailed || !is_crowded;
         let has_only_times = self.axes.iter().all(|axis| axis.is_time());
         for (product, design) in designs.products() {
             if has_room && self.is_visible(design) && (has_only_times || !product.models_only_times)
@@ -199,7 +199,7 @@ impl Canvas<'_> {
             lines
                 .push(tr!("{count} other at this point" | "{count} others at this point" % others));
         } else if group.has_user && !is_sparse && !is_detailed {
-            // The map has the replicas and the leader.
+            // The tooltip has the replicas and the leader.
             lines = vec![user_name(self.scene).to_owned()];
         } else if group.has_user && !is_sparse {
             let latencies = designs.user_design().and_then(|design| self.latencies(design));
