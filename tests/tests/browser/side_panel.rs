@@ -53,7 +53,8 @@ fn the_line_skips_what_the_reader_has_done_and_ends_with_a_task() {
     let mut offers = vec![reader.wait_for_offer("")];
     reader.wait_until("the ring", || reader.is_shown(".invitation-ring"));
     reader.type_param("latency", "60ms");
-    let is_explained = "return document.querySelector('.summary').dataset.aside?.includes('60')";
+    let is_explained =
+        "return document.querySelector('.summary').dataset.aside?.includes('arrive')";
     reader.wait_for("the effect of the latency", is_explained);
     while let Some(last) = offers.last().filter(|it| *it != "Solve a task").cloned() {
         assert!(offers.len() < 12, "{offers:?}");

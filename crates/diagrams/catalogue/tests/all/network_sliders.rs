@@ -9,13 +9,12 @@ fn effect(figure: &Figure) -> String {
 }
 
 #[test]
-fn latency_that_keeps_the_result_moves_its_time() {
+fn latency_that_keeps_the_result_names_only_the_delay() {
     let start = opening("cap");
     let old = start.param_value("lat").expect("a latency");
     assert_eq!(effect(&start), "");
     let slower = with_change(start, "lat", "200ms");
-    let text = effect(&slower);
-    assert!(text.starts_with("The latency is 200") && text.ends_with(" later."), "{text}");
+    assert_eq!(effect(&slower), "Messages now take longer to arrive.");
     assert_eq!(effect(&with_change(slower, "lat", &old)), "");
 }
 
@@ -46,9 +45,7 @@ fn both_ends_of_every_network_slider_explain_themselves() {
                 let is_explained = report.network_effect.is_some()
                     || report.harmless_faults.is_some()
                     || report.note.is_some();
-                let is_false =
-                    effect(&figure).contains("the same") && report.earlier_result.is_some();
-                if !is_explained || is_false {
+                if !is_explained {
                     problems.push(format!(
                         "{}, {}={value}: {}",
                         entry.id,

@@ -4,6 +4,7 @@
 use super::Figure;
 use super::any_params::Params;
 use super::script::without_faults;
+use crate::curves::grid;
 use crate::diagram::Preserved;
 use crate::metric::Amount;
 use crate::{CueKind, Fingerprint, Headline, OutcomeKind, VerdictStatus};
@@ -65,12 +66,15 @@ impl Figure {
         if is_for_picture || is_for_faults || self.result_from(at) != baseline.result {
             return None;
         }
+        let is_moved = |id: &&str| self.params.text(id) != baseline.params.text(id);
+        let mut moved = self.entry.controls.iter().copied().filter(is_moved);
         if self.run_summary() == baseline.run {
-            return Some(Unchanged::Run);
+            // The picture may show the value of a main slider, even if the run stays.
+            let is_slider = |id: &str| specs.iter().any(|it| it.id == id && grid::is_slider(it));
+            return (!moved.any(is_slider)).then_some(Unchanged::Run);
         }
         // The picture shows the effect of a main control, even if the result stays.
-        let is_moved = |id: &&str| self.params.text(id) != baseline.params.text(id);
-        let is_main = self.entry.controls.iter().any(is_moved);
+        let is_main = moved.next().is_some();
         (baseline.result.is_some() && !is_main).then_some(Unchanged::Result)
     }
 }
