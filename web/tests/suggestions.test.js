@@ -23,7 +23,7 @@ function openPage() {
     opening: { plain: start.steps[0].link },
     replay: {},
     report: {},
-    call: (method) => (method === "value" ? page.controls.values[0].text : undefined),
+    call: (method, query) => (method === "subject_link" && query === page.subject ? "demo" : undefined),
   };
   const suggestions = new Suggestions(page, invitation);
   const after = (mode, loss) => {
@@ -41,6 +41,13 @@ test("the lesson's invitation comes first, then the other options, the network a
   assert.deepEqual(after("ca", 0).settings, [["loss", "25%"]]);
   assert.deepEqual(after("ca", 25e4), { text: "Solve a task" });
   assert.deepEqual(after("ap", 0), { text: "Solve a task" });
+});
+
+test("the invitation goes with a change of its control, and another subject is not offered", () => {
+  const { page, after } = openPage();
+  page.subject = "mode=cp";
+  after("ap", 0);
+  assert.deepEqual(after("ca", 0).settings, [["loss", "25%"]]);
 });
 
 test("a cure takes the place of the invitation, which returns afterwards", () => {

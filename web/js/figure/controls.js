@@ -3,7 +3,7 @@
 import { adjustParameter } from "./changes.js";
 import { assign, attribute, button, h, show, slide, text } from "./dom.js";
 import { Origin } from "./origin.js";
-import { isShown, writeRaw } from "./parameters.js";
+import { hasButtons, isShown, writeRaw } from "./parameters.js";
 import { PictureControls } from "./picture-controls.js";
 import { SettingsList } from "./settings-list.js";
 import { endingAt, scaleOf, shareOf } from "./slider-scale.js";
@@ -206,7 +206,7 @@ export class Controls {
   choice(row) {
     const { options, buttons } = row.spec;
     if (buttons && this.figure.page) return this.segments(row, buttons);
-    return options.length > 3 ? this.select(row) : this.segments(row);
+    return hasButtons({ options }) ? this.segments(row) : this.select(row);
   }
 
   select(row) {

@@ -8,6 +8,9 @@ const WRITE = { count: String, duration: (raw) => `${raw}us`, share: (raw) => `$
 /** @param {Parameter} spec */
 export const hasSlider = ({ kind }) => kind in WRITE;
 
+/** @param {Partial<Parameter>} spec @returns {boolean} true for a choice that a page shows as buttons, and not as a menu */
+export const hasButtons = ({ options, buttons }) => Boolean(buttons ?? (options && options.length <= 3));
+
 /**
  * Returns a raw value, which is an integer, as it is typed in a link.
  * @param {Parameter} spec a parameter with a slider

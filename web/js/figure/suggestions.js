@@ -1,7 +1,7 @@
 // Chooses the change that a page's line "Try" offers: the most instructive one that the reader has not made yet.
 
 import { choicesFor } from "./choices.js";
-import { isShown, writeRaw } from "./parameters.js";
+import { hasButtons, isShown, writeRaw } from "./parameters.js";
 import { scaleOf } from "./slider-scale.js";
 import { tr } from "../i18n.js";
 import { Link } from "../link.js";
@@ -16,9 +16,6 @@ import { Link } from "../link.js";
  */
 
 /** @typedef {{ spec: Parameter, value: Value }} Control */
-
-/** The most options of a choice whose every option is worth seeing before the network is changed. */
-const FEW_OPTIONS = 4;
 
 /** The ids of the actions that teach something, although they add no intervention. */
 const INSTRUCTIVE = ["show-inversion", "open-counterexample", "run-example"];
@@ -57,7 +54,7 @@ export class Suggestions {
     const cure = guide.step ? undefined : report.explanation?.cure;
     if (cure) return { text: cure.label, settings: cure.settings };
     if (guide.guiding || guide.story || notes?.tasks?.isActive) return undefined;
-    return this.#lesson() ?? this.#untried(controls) ?? { text: tr("Solve a task") };
+    return this.#lesson(controls) ?? this.#untried(controls) ?? { text: tr("Solve a task") };
   }
 
   /** @param {Suggestion} suggestion a suggestion that the reader has accepted, and that is not to be made again */
@@ -74,42 +71,47 @@ export class Suggestions {
     return entry.controls.flatMap((id) => all.filter(({ spec, value }) => spec.id === id && isShown(spec, texts) && !value.idle));
   }
 
-  /** @returns {Suggestion | undefined} the lesson's invitation. It describes the start, and only its settings suit a changed run. */
-  #lesson() {
+  /** @param {Control[]} controls @returns {Suggestion | undefined} the lesson's invitation. Its settings also suit another network. */
+  #lesson(controls) {
     const [figure, invitation] = [this.#figure, this.#first];
     if (!invitation) return undefined;
     const [start] = figure.examples;
     const offer = { text: invitation.text, invitation };
     if (figure.plain === start.steps[0].link) return offer;
     if (figure.guide.example !== start || !invitation.does.includes("=")) return undefined;
-    if (Link.of("", invitation.does).entries.some(([id, value]) => figure.call("value", id) !== value)) return offer;
+    const ids = [...Link.of("", invitation.does).entries.map(([id]) => id), ...this.#own(controls).map(({ spec }) => spec.id)];
+    const [now, before] = [new Link(figure.plain), new Link(start.steps[0].link)];
+    if (ids.every((id) => now.get(id) === before.get(id))) return offer;
     this.#first = undefined;
     return undefined;
   }
 
+  /** @param {Control[]} controls @returns {Control[]} those that are not under "The network" */
+  #own(controls) {
+    const { slider_names: names, pictured } = this.#figure.entry;
+    return controls.filter(({ spec }) => !Object.values(names).flat().includes(spec.id) || pictured.includes(spec.id));
+  }
+
   /** @param {Control[]} controls @returns {Suggestion | undefined} */
   #untried(controls) {
-    const { slider_names: names, pictured } = this.#figure.entry;
-    const own = controls.filter(({ spec }) => !Object.values(names).flat().includes(spec.id) || pictured.includes(spec.id));
-    const choices = own.filter(({ spec }) => optionsOf(spec).length > 0);
-    const isShort = (/** @type {Control} */ { spec }) => optionsOf(spec).length <= FEW_OPTIONS;
+    const [names, own] = [this.#figure.entry.slider_names, this.#own(controls)];
     const raise = (/** @type {string} */ name, /** @type {(value: Value) => string} */ text) =>
       controls.filter((it) => names[name]?.includes(it.spec.id) && !own.includes(it)).map((it) => this.#raise(it, text(it.value)));
     return [
-      ...choices.filter(isShort).map((it) => this.#option(it)),
+      // The options of a menu often lead to another picture.
+      ...own.filter(({ spec }) => spec.kind === "switch" || hasButtons(spec)).map((it) => this.#option(it)),
       this.#action(),
       ...raise("latency", () => tr("Raise the latency")),
       ...raise("loss", ({ raw }) => (raw ? tr("Lose more messages") : tr("Lose some messages"))),
       ...raise("crashes", ({ raw }) => (raw ? tr("Crash more nodes") : tr("Crash some nodes"))),
-      ...own.filter((it) => !choices.includes(it)).map((it) => this.#raise(it, tr("Raise “{label}”", { label: it.spec.label }))),
-      ...choices.map((it) => this.#option(it)),
+      ...own.map((it) => this.#raise(it, tr("Raise “{label}”", { label: it.spec.label }))),
     ].find(Boolean);
   }
 
-  /** @param {Control} control @returns {Suggestion | undefined} its first option that the reader has not seen */
+  /** @param {Control} control @returns {Suggestion | undefined} its first option that the reader has not seen, if it keeps the subject */
   #option({ spec }) {
     const value = optionsOf(spec).find((id) => !this.#seen.get(spec.id)?.has(id));
-    if (!value) return undefined;
+    if (!value || this.#figure.call("subject_link", `${spec.id}=${value}`)) return undefined;
     const { label } = spec.options?.find(({ id }) => id === value) ?? spec;
     const toggle = () => (value === "on" ? tr("Switch on “{label}”", { label }) : tr("Switch off “{label}”", { label }));
     return { text: spec.options ? tr("Choose “{label}”", { label }) : toggle(), settings: [[spec.id, value]] };
