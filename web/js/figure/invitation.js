@@ -74,6 +74,7 @@ export class InvitationLine {
   /** @param {Hit | undefined} object */
   #showRing(object) {
     show(this.#ring, Boolean(object));
+    this.#el.classList.toggle("ringed", Boolean(object));
     if (!object) return;
     const [{ x, y, w, h: tall }, { width, height }] = [object, this.#figure.stage];
     const shares = { left: x / width, top: y / height, width: w / width, height: tall / height };
