@@ -1,6 +1,6 @@
 //! A *card* of the triangle: the processes of one run in a row, above their outcome.
 
-use super::{Picture, flights};
+use super::{Picture, flights, heading};
 use crate::edges::EdgeRun;
 use crate::finding::{Progress, Safety};
 use crate::text;
@@ -9,7 +9,7 @@ use diagram_kit::agreement::notation::bit;
 use diagram_kit::cast::{self, Status};
 use diagram_kit::summary::CORNER_RADIUS;
 use i18n::tr;
-use machine::NodeId;
+use machine::{NodeId, Time};
 use scene::number::duration;
 use scene::{Color, DrawnNetwork, DrawnNode, Hit, Point, Rect, Scene, Style};
 
@@ -62,6 +62,9 @@ pub fn draw_playing(
     let (wordings, color) = describe(run, rounds.as_ref().map(|it| it.shown_at(now).number));
     let style = scene.typography().label.bold().color(color);
     scene.fit_text(outcome, &wordings.each_ref().map(String::as_str), style);
+    // The bar of the elapsed time is half full after 250 ms, and has room for any run.
+    let bar = Rect { y: outcome.bottom(), h: 2.5, ..outcome.inset(outcome.w / 8.0, 0.0) };
+    heading::draw_progress(bar, &[now + Time::us(1)], [now, now + Time::ms(250)], scene);
     draw_processes(scene, run, seats);
     match &rounds {
         Some(rounds) => flights::draw_votes(scene, rounds, now, seats),
