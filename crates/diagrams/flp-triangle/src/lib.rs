@@ -68,8 +68,8 @@ use i18n::tr;
 pub static ENTRY: Entry = Entry {
     title: tr!(const "FLP: the limit of consensus"),
     purpose: tr!(
-        const "If one process may crash, no deterministic protocol is always safe and live when \
-               delays have no limit."
+        const "With unlimited delays and one possible crash, no deterministic protocol can \
+               guarantee consensus."
     ),
     examples: include!("examples.in"),
     subjects: &["paxos", "protocol"],
@@ -104,8 +104,6 @@ pub static ENTRY: Entry = Entry {
 
 views! {
     Triangle => View::new("triangle", tr!(const "Triangle")),
-    Messages => View::new("run", tr!(const "Messages")).with_tab().about(tr!(
-        const "Time runs from left to right, and each arrow is a message. With three processes, a \
-               round that repeats is drawn once. Zoom out to see all messages."
-    )),
+    Messages => View::new("run", tr!(const "Messages")).with_tab()
+        .about(tr!(const "Time runs from left to right, and each arrow is a message.")),
 }

@@ -35,16 +35,15 @@ pub fn rule(params: &Params) -> Option<Rule> {
 
 /// Fixes four processes. Paxos without a leader has its own number, and so excludes the voters.
 pub fn normalize(params: &mut Params) -> Option<Warning> {
-    let warning = |key: &str, text: &str| Warning::adjustment(key, text);
     if !params.voters {
         return None;
     } else if params.has_leaderless_paxos() {
         params.voters = false;
-        return Some(warning("voters", tr!("Paxos replaces the four voters.")));
+        return Some(Warning::adjustment("voters", tr!("Paxos replaces the four voters.")));
     }
     let asked = std::mem::replace(&mut params.processes, VOTERS as u64);
     let is_kept = [Params::default().processes, params.processes].contains(&asked);
-    (!is_kept).then(|| warning("n", tr!("The four voters need four processes.")))
+    (!is_kept).then(|| Warning::adjustment("n", tr!("The four voters need four processes.")))
 }
 
 /// Lets the setting that the reader has changed last win: the voters, or one that excludes them.
@@ -142,8 +141,8 @@ impl ReportInput<'_> {
             )
             .to_owned(),
             (_, _, Progress::Endless(_)) => tr!(
-                "Four voters must agree on 0 or 1, and decide only when it is safe. An adversary \
-                 who makes some votes {delay} late can keep them tied forever.",
+                "Four voters must agree on 0 or 1. None waits for a late vote, whose sender may have \
+                 crashed, so delays of {delay} can keep them tied forever.",
                 delay = duration(voters::lateness(latency).as_us())
             ),
             (Rule::Timeout(timeout), _, Progress::Decided(_)) => tr!(

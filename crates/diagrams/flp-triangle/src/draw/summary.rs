@@ -258,7 +258,7 @@ impl Summary<'_> {
         match self.outside_model() {
             Some(fault) => scene.fit_text(note, &[fault], text.label),
             None if footer.h > 0.0 => {
-                let whole = tr!("Impossible if deterministic and crash-tolerant");
+                let whole = tr!("No deterministic, crash-tolerant protocol has all three");
                 draw_wordings(scene, note, (&CONDITIONS, &[whole]), text.note)
             }
             None => draw_label(scene, note, (&CONDITIONS, &[]), text.note),
