@@ -171,8 +171,8 @@ impl Chart<'_> {
 
     fn name_regions(&mut self) {
         self.name_corner();
-        let room = self.room((0.42, 0.98), (0.06, 0.4));
-        let wordings = [tr!("these quorums do not overlap"), tr!("no overlap")];
+        let room = self.room((0.21, 0.57), (0.3, 0.64));
+        let wordings = [tr!("hollow dots: no overlap"), tr!("no overlap")];
         draw_wordings(self.scene, room, (&GAP, &wordings), self.note);
         let room = self.room((0.12, 0.58), (0.66, 0.86));
         draw_label(self.scene, room, (&FRONTIER, &[]), self.heading);
