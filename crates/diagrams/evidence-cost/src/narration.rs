@@ -281,7 +281,7 @@ impl MeasuredRun<'_> {
         let run = self.run;
         let price = self
             .wait_cost()
-            .map_or_else(String::new, |cost| tr!("Such waits cost about {cost} a year (red)."));
+            .map_or_else(String::new, |cost| tr!("Such waits cost about {cost} a year."));
         let (node, name) = match run.detections.last() {
             Some((_, node)) if self.is_lease() => (*node, tr!("event" => "takeover")),
             Some((_, node)) => (*node, tr!("event" => "detection")),

@@ -280,7 +280,7 @@ impl<'a> LeaseOutcome<'a> {
             ),
             Safeguard::Majority if params.checks == Validator::Majority => {
                 tr!("In Raft, the term is the fencing token. Each read and write needs a \
-                     majority, which rejects a leader from an old term.")
+                     majority, which would reject a leader from an old term.")
                 .to_owned()
             }
             Safeguard::Majority => {
@@ -289,9 +289,7 @@ impl<'a> LeaseOutcome<'a> {
                 .to_owned()
             }
             Safeguard::None => {
-                tr!("No read or write took effect after its replica had lost the right to act. No \
-                     pause or delay has carried an action past the end of a lease.")
-                .to_owned()
+                tr!("No read or write took effect after its lease had expired.").to_owned()
             }
         }
     }

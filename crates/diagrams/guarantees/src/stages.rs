@@ -91,7 +91,7 @@ impl Stage {
             (Axis::Availability, ..) if value == Ratio::ONE.as_ppm() => {
                 tr!("100% at best")
             }
-            (Axis::Availability, ..) => &tr!("{amount} available", amount = short),
+            (Axis::Availability, ..) => &tr!("{amount} promised", amount = short),
             (_, 0, Some("retry")) => tr!("A retry can run twice"),
             (_, 0, Some("dual")) => tr!("The stores can disagree"),
             (Axis::Recency, 0, _) => tr!("No bound on staleness"),

@@ -34,10 +34,10 @@ const SERVICES: [Label; 3] = [
     Label { id: "second-service", text: tr!(const "Cache") },
     Label { id: "third-service", text: tr!(const "Gateway") },
 ];
-const MEET: Label = Label { id: "meet", text: tr!(const "Meet") };
+const MEET: Label = Label { id: "meet", text: tr!(const "Weakest") };
 const RULE: Label = Label {
     id: "meet-rule",
-    text: tr!(const "The meet takes the weakest of each row. The chain can be weaker still: staleness adds up."),
+    text: tr!(const "The chain is no stronger than its weakest service. It can be weaker: staleness adds up."),
 };
 
 /// The smallest width of a column. The services that have no column of their own share the last one.
@@ -123,7 +123,7 @@ fn draw_cell(
     scene.rect(cell, 5.0, Style::stroke(color, 1.0));
     let short = match (axis, value) {
         (Axis::Scope, TRANSACTION) => tr!("short for transaction" => "txn"),
-        (Axis::Order, LINEARIZABLE) => tr!("short for linearizable" => "Lx"),
+        (Axis::Order, LINEARIZABLE) => tr!("short for linearizable" => "1 copy"),
         (Axis::Order, SEQUENTIAL) => tr!("short for sequential" => "SC"),
         (Axis::Visibility, SERIALIZABLE) => tr!("short for serializable" => "SER"),
         (Axis::Visibility, SNAPSHOT) => tr!("short for snapshot isolation" => "SI"),

@@ -126,7 +126,7 @@ impl Outcome for HolOutcome<'_> {
             }
             Finding::Late => {
                 let [over_tcp, over_quic] = self.measured.each_ref().map(text::late_share);
-                tr!("{over_tcp} of the data was late over TCP, and {over_quic} over QUIC.")
+                tr!("So far, {over_tcp} of the data was late over TCP, and {over_quic} over QUIC.")
             }
             Finding::OnTime if self.at.now >= self.at.run.end() => {
                 let sentence = tr!("All data was on time, so this run did not test blocking.");
@@ -223,10 +223,9 @@ impl Outcome for HolOutcome<'_> {
             [true, false] => {
                 let ([tcp, quic], streams) =
                     (frames.each_ref().map(Vec::len), self.at.params.streams);
-                let effect = tr!(
-                    "TCP keeps one order for all data, and stalls {tcp} of {streams} streams. \
-                     QUIC orders each stream separately, and stalls {quic}."
-                );
+                let effect =
+                    tr!("TCP orders all data together and stalls {tcp} of {streams} streams. \
+                         QUIC orders each stream separately and stalls {quic} of {streams}.");
                 return sentences(&self.describe_wait(&frames[TCP]).unwrap_or_default(), &effect);
             }
             [_, true] => tr!("Compressed headers make QUIC's streams depend on each other."),

@@ -52,7 +52,7 @@ pub static ENTRY: Entry = Entry {
     title: tr!(const "Operating modes during a partition"),
     purpose: tr!(
         const "Each mode makes its own promise. A replica picks its mode from heartbeats, so it \
-               reacts late or to a false alarm."
+               can be late or mistaken."
     ),
     hint: tr!(
         const "Click a node in the picture to make it fail, then watch how long the system takes \

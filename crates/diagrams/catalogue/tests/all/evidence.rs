@@ -156,7 +156,7 @@ fn each_check_says_what_it_does_to_a_late_write() {
     let checked_by =
         |check| after_change("evidence", "check", check).report().caption.expect(check);
     assert!(checked_by("storage").contains("The storage rejects"));
-    assert!(checked_by("majority").contains("rejects a leader from an old term"));
+    assert!(checked_by("majority").contains("would reject a leader from an old term"));
     assert!(checked_by("leader").contains("answers reads alone"));
 }
 

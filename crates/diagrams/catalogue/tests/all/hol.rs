@@ -91,7 +91,7 @@ fn a_change_rests_on_the_whole_stall_and_only_the_caption_counts_its_streams() {
         let mut figure = run("hol?loss=0%&ev=d20@0");
         figure.adjust(id, value);
         let caption = figure.report().caption.expect(id);
-        assert!(caption.starts_with("Packet 21 ") && caption.ends_with("stalls 1."), "{caption}");
+        assert!(caption.starts_with("Packet 21 ") && caption.contains("stalls 1 of"), "{caption}");
         assert!(caption.contains(&format!("stalls {stalled} of")), "{caption}");
         let items = format!("{:?}", draw(&mut figure, 0, (902.0, 460.0)).items);
         // Each transport names its loss, and TCP has one status for all the streams behind it.

@@ -45,9 +45,11 @@ impl Finding {
         let limit = title(limit);
         match self {
             Self::Applies(needs) if needs.is_empty() => {
-                tr!("“{limit}” applies under any assumptions.")
+                tr!("The limit “{limit}” applies under any assumptions.")
             }
-            Self::Applies(needs) => tr!("With {needs}, “{limit}” applies.", needs = listed(needs)),
+            Self::Applies(needs) => {
+                tr!("With {needs}, the limit “{limit}” applies.", needs = listed(needs))
+            }
             Self::Lifted(needs) => {
                 tr!("Without {needs}, “{limit}” does not apply.", needs = listed(needs))
             }

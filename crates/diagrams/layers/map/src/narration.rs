@@ -35,7 +35,7 @@ pub fn route_cues(params: &Settings, route: &Route) -> Vec<Cue> {
             Layer::Implementation if at == sketch.start => {
                 let (name, run) = (node.label(), &act.preview);
                 let event = store_event(run, &messages).or_else(|| equivocation(run, &messages));
-                let role = tr!("“{name}” implements it.");
+                let role = tr!("{name} implements this pattern.");
                 Cue::new(CueKind::Protocol, at, sentences(&role, &event.unwrap_or_default()))
                     .named(name)
             }

@@ -16,7 +16,7 @@ use scene::{Anchor, Hit, Point, Rect, Scene};
 
 /// The labels that an author can rename. Each band has its name, its examples, and the arrow below it.
 pub const LABELS: &[Label] = &[
-    Label { id: "limits", text: tr!(const "Limits (Eternal truths)") },
+    Label { id: "limits", text: tr!(const "Limits (Laws)") },
     Label {
         id: "limit-examples",
         text: tr!(const "The speed of light always holds. FLP, CAP and PACELC depend on assumptions."),
