@@ -14,6 +14,7 @@ use machine::Time;
 use scene::label::try_fit;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Color, Hit, Rect, Scene, TextStyle};
+use store_kit::geography::UNSCALED;
 
 /// The height of the bar of a short run's read.
 const BAR_HEIGHT: f32 = 6.0;
@@ -80,15 +81,16 @@ impl Tree<'_> {
 
     /// Returns the latency that fills the bars of a branch.
     fn bar_scale(&self, branch: usize, cards: &[Card; 4]) -> Time {
+        let (settings, sites) = (&self.at.params.values, self.at.params.texts.sites());
         let slowest = |index: usize| {
-            if !self.at.params.values.is_short() {
+            if !settings.is_short() {
                 return cards[index].tally.median_read;
             }
             let all = self.leaf_runs.of_leaf(index).exchanges.iter();
             let own = all.filter(|it| self.leaf_runs.takes(branch, it.due)).map(|it| &it.request);
-            // A fast read must not fill its bar only because the slow one has failed.
-            let round_trip = self.at.params.texts.sites().diameter();
-            own.filter(|it| is_read(it) && !has_failed(it)).map(latency).chain([round_trip]).max()
+            // The scale ignores the latency slider, and has room for a read at its maximum.
+            let least = sites.diameter() * (5 * UNSCALED) / settings.network.scale;
+            own.filter(|it| is_read(it) && !has_failed(it)).map(latency).chain([least]).max()
         };
         let slowest = slowest(2 * branch).max(slowest(2 * branch + 1)).unwrap_or_default();
         Time::us(self.play.scale(leaf::ALL[2 * branch].id, slowest.as_us()))

@@ -48,7 +48,7 @@ fn an_export_is_the_picture_of_its_link() {
 }
 
 #[test]
-fn the_bar_of_pacelc_shrinks_with_the_latency() {
+fn the_bar_of_pacelc_follows_the_latency() {
     let longest = |figure: &mut Figure| {
         finish(figure);
         let bar = |item| match item {
@@ -63,6 +63,8 @@ fn the_bar_of_pacelc_shrinks_with_the_latency() {
     let before = longest(&mut figure);
     assert!(!ghosts_after(&mut figure, "scale", "50").is_empty());
     assert!((0.4..0.6).contains(&(longest(&mut figure) / before)));
+    ghosts_after(&mut figure, "scale", "400");
+    assert!((3.8..4.2).contains(&(longest(&mut figure) / before)));
 }
 
 #[test]
