@@ -23,7 +23,7 @@ use scene::{Color, Hit, Playback, Point, Rect, Scene, Style, TextStyle, number};
 use sim::Intervention;
 use store_kit::cluster::param_groups::Pace;
 use store_kit::cluster::{ClusterMonitor, Run, SHOWN_KEY};
-use store_kit::geography::{Map, Pins, Projection, ROUTE};
+use store_kit::geography::{Map, Pins, Projection, ROUTE, UNSCALED};
 
 /// Regions that are all within this distance of the first are too close together for a map.
 const MAP_SPREAD_MIN: f32 = 50.0;
@@ -154,31 +154,31 @@ impl Track<'_> {
         scene: &mut Scene,
     ) {
         let elapsed = racer.map(|racer| self.now().min(racer.read.ended) - racer.read.invoked);
-        let elapsed = elapsed.filter(|elapsed| *elapsed > Time::ZERO);
-        let time = elapsed.map_or_else(|| "0 ms".to_owned(), |it| number::duration(it.as_us()));
+        let elapsed = elapsed.unwrap_or_default().as_us();
+        let time = if elapsed > 0 { number::duration(elapsed) } else { "0 ms".to_owned() };
         let text = TextStyle::new(13.0).bold();
         let ([name_area, time_area, badge], name_style, time_style) = if scene.is_narrow() {
             let spans = [Fixed(126.0), Fixed(66.0), Share(1.0)];
             (area.columns(spans, 8.0), text, TextStyle::new(15.0).end())
         } else {
-            let spans = [Fixed(18.0), Fixed(29.0), Fixed(23.0)];
-            let size = (area.h * 0.3).clamp(13.0, 26.0);
-            (
-                area.centered(area.w, 74.0).rows(spans, 2.0),
-                TextStyle::new(15.0),
-                TextStyle::new(size),
-            )
+            let spans = [Fixed(18.0), Share(1.0), Fixed(23.0)];
+            let rows = area.centered(area.w, area.h.clamp(74.0, 84.0)).rows(spans, 2.0);
+            (rows, TextStyle::new(15.0), TextStyle::new((area.h * 0.3).clamp(13.0, 26.0)))
         };
         let ([name, title], is_own) = (race::names(level), level == self.params.values.level);
-        if is_own && self.is_median {
-            scene.fit_text(name_area, &[tr!("Median read")], name_style.bold());
-        } else if is_own && scene.print {
-            scene.fit_text(name_area, &[title], name_style.bold());
-        } else if is_own {
-            scene.fit_text(name_area, &[&tr!("Your {name}"), tr!("Your read")], name_style.bold());
-        } else {
-            scene.fit_text(name_area, &[title], name_style.muted());
-        }
+        let wordings: &[&str] = match is_own {
+            true if self.is_median => &[tr!("Median read")],
+            true if !scene.print => &[&tr!("Your {name}"), tr!("Your read")],
+            _ => &[title],
+        };
+        let name_style = if is_own { name_style.bold() } else { name_style.muted() };
+        scene.fit_text(name_area, wordings, name_style);
+        // The bar's scale ignores the latency slider, and has room for a read at its maximum.
+        let (params, row) = (self.params, name_area.union(time_area));
+        let full = params.texts.sites().diameter() * (6 * UNSCALED) / params.values.network.scale;
+        let width = row.w * (elapsed as f32 / full.as_us().max(1) as f32).min(1.0);
+        let bar = Rect::new(row.x, row.bottom() - 3.0, width.max(2.0), 3.0);
+        scene.rect(bar, 1.0, Style::fill(if is_own { ROUTE } else { Color::Gray }));
         let time_style = if is_own { time_style } else { time_style.muted() };
         let drawn = scene.fit_text(time_area, &[&time], time_style.bold());
         if let Some(sum) =
