@@ -19,7 +19,7 @@ use protocols::store::client::{Outcome, Value};
 use protocols::store::register::FORGED;
 use scene::metrics::text_width;
 use scene::number::duration;
-use scene::{Anchor, Color, Playback, Point, Rect, Scene, TextStyle};
+use scene::{Anchor, Color, Playback, Point, Rect, Scene, Style, TextStyle};
 use sim::LossReason;
 use store_kit::cluster::client_box::{ClientBox, latest_operation};
 use store_kit::cluster::text::{self, assignment};
@@ -97,13 +97,8 @@ impl ClusterView<'_> {
         if ring.has_large_outcome(room) {
             let (client, at) = (self.activity(id).1, room.center().offset(0.0, -33.0));
             let style = TextStyle::new(17.0).bold().middle().color(client.color);
-            try_fit(
-                scene,
-                room.inset(0.0, -4.0),
-                at,
-                &client.activity.each_ref().map(String::as_str),
-                style,
-            );
+            let wordings = client.activity.each_ref().map(String::as_str);
+            try_fit(scene, room.inset(0.0, -4.0), at, &wordings, style);
         }
         let inward = room.center().offset(0.0, -outward(ring, id).1 * (room.h / 2.0 + 10.0));
         annotate(ring, &[(inward, Anchor::Middle)], &[&self.stamp(id)], ring.text(), scene);
@@ -119,16 +114,17 @@ impl ClusterView<'_> {
         let ended = self.report.record.messages.sent_during(Time::ZERO, now).iter().filter(|it| {
             matches!((it.from.0, it.to.0), (1, 2) | (2, 1)) && it.ended.is_some_and(|at| at <= now)
         });
-        let delay = ended.clone().find_map(|it| Some(duration((it.arrival()? - it.sent).as_us())));
+        let delay = ended.clone().find_map(|it| Some((it.arrival()? - it.sent).as_us()));
         let lost = ended.clone().filter(|it| it.loss == Some(LossReason::Random)).count();
         let losses = (lost > 0).then(|| tr!("{lost} of {sent} lost", sent = ended.count()));
-        let middle = b.lerp(c, 0.5);
-        let places = [
-            (middle.offset(-7.0, 0.0), Anchor::End),
-            (middle.offset(7.0, -ring.radius / 2.0), Anchor::Start),
-        ];
-        for (text, place) in [delay, losses].into_iter().zip(places) {
-            annotate(ring, &[place], &[&text.unwrap_or_default()], TEXT.muted(), scene);
+        let (at, style) = (b.lerp(c, 0.5).offset(-7.0, 0.0), TEXT.muted());
+        let right = (at.offset(14.0, -ring.radius / 2.0), Anchor::Start);
+        annotate(ring, &[right], &[&losses.unwrap_or_default()], style, scene);
+        let Some(delay) = delay else { return };
+        if annotate(ring, &[(at, Anchor::End)], &[&duration(delay)], style, scene).is_some() {
+            // The square root keeps the bar of a short delay visible.
+            let w = 2.5 * ring.radius * (delay as f32 / 500_000.0).min(1.0).sqrt();
+            scene.rect(Rect::new(at.x - w, at.y + 9.0, w, 4.0), 1.0, Style::fill(Color::Orange));
         }
     }
 
