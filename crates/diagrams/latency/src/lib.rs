@@ -60,7 +60,7 @@ pub static ENTRY: Entry = Entry {
         const "A weak read is answered nearby. A strong read usually waits for distant \
                replicas, and cannot outrun light."
     ),
-    hint: tr!(const "Select a client to send a request. To move a replica, open the map under “Inspect”."),
+    hint: tr!(const "Select a client to send a request. To move a replica, open the map."),
     charted: Some("scale"),
     examples: include!("examples.in"),
     controls: &["level", "net", "scale", "loss", "crash"],
