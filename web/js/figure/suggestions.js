@@ -94,16 +94,17 @@ export class Suggestions {
 
   /** @param {Control[]} controls @returns {Suggestion | undefined} */
   #untried(controls) {
-    const [names, own] = [this.#figure.entry.slider_names, this.#own(controls)];
-    const raise = (/** @type {string} */ name, /** @type {(value: Value) => string} */ text) =>
-      controls.filter((it) => names[name]?.includes(it.spec.id) && !own.includes(it)).map((it) => this.#raise(it, text(it.value)));
+    const { latency, loss, crashes } = this.#figure.entry.slider_names;
+    const own = this.#own(controls);
+    const raise = (/** @type {string[] | undefined} */ ids, /** @type {(value: Value) => string} */ text) =>
+      controls.filter((it) => ids?.includes(it.spec.id) && !own.includes(it)).map((it) => this.#raise(it, text(it.value)));
     return [
       // The options of a menu often lead to another picture.
       ...own.filter(({ spec }) => spec.kind === "switch" || hasButtons(spec)).map((it) => this.#option(it)),
       this.#action(),
-      ...raise("latency", () => tr("Raise the latency")),
-      ...raise("loss", ({ raw }) => (raw ? tr("Lose more messages") : tr("Lose some messages"))),
-      ...raise("crashes", ({ raw }) => (raw ? tr("Crash more nodes") : tr("Crash some nodes"))),
+      ...raise(latency, () => tr("Raise the latency")),
+      ...raise(loss, ({ raw }) => (raw ? tr("Lose more messages") : tr("Lose some messages"))),
+      ...raise(crashes, ({ raw }) => (raw ? tr("Crash more nodes") : tr("Crash some nodes"))),
       ...own.map((it) => this.#raise(it, tr("Raise “{label}”", { label: it.spec.label }))),
     ].find(Boolean);
   }
