@@ -154,8 +154,6 @@ kinds! {
         Siblings = "siblings",
         SingleWriter = "single-writer",
         SlowPath = "slow-path",
-        SlowestRead = "slowest-read",
-        SlowestWrite = "slowest-write",
         Snapshot = "snapshot",
         Stabilization = "stabilization",
         StaleRead = "stale-read",
