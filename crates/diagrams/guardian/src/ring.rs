@@ -34,7 +34,7 @@ fn corners(count: usize, guard: Guard) -> Vec<(f32, f32)> {
     };
     // The first of three replicas keeps away from the one that the mechanism's example cuts off.
     let first_y = match guard {
-        Guard::ReadIndex => 1.0,
+        Guard::ReadIndex | Guard::OwnTerm => 1.0,
         Guard::Tombstones | Guard::UpToDate => 0.0,
         _ => 0.5,
     };
