@@ -71,10 +71,6 @@ clock?: string,
  */
 timed_when?: [string, string],
 /**
- * True if the diagram has no playhead.
- */
-still: boolean,
-/**
  * Usage instructions for the picture.
  */
 hint: string,
@@ -99,7 +95,7 @@ curves: boolean,
  */
 charted: string | null,
 /**
- * False if only an embedded figure has that chart.
+ * True if the diagram's page shows that chart unasked, as an embedded figure does.
  */
 page_has_chart: boolean,
 /**
@@ -197,7 +193,11 @@ unless?: [string, string],
 /**
  * True if the control belongs under "Advanced settings".
  */
-advanced: boolean, options?: Array<Opt>, };
+advanced: boolean, options?: Array<Opt>,
+/**
+ * The values of each button, if the diagram's page offers only some options.
+ */
+buttons?: Array<string>, };
 
 /**
  * The name of a parameter's [`Kind`].
@@ -243,7 +243,7 @@ causal: Array<string>,
  */
 prompt: string,
 /**
- * The note that invites the reader's first click.
+ * The first change that the line "Try" offers.
  */
 invitation?: Invitation,
 /**
@@ -268,7 +268,7 @@ helps: Record<string, string>,
 search?: string, };
 
 /**
- * A button that points at one object of a diagram's picture.
+ * A change that the line "Try" offers, with the object of the picture that gets a ring.
  */
 export type Invitation = {
 /**
@@ -276,13 +276,9 @@ export type Invitation = {
  */
 target: string,
 /**
- * The note, such as "Click to read".
+ * A verb and its object, such as "Heal the partition".
  */
 text: string,
-/**
- * The note on a touch screen, such as "Tap to read". The files of earlier releases lack it.
- */
-touch: string,
 /**
  * The change that the button makes: an intervention with its time, such as `xA@0.9`, or settings,
  * such as `mode=cp`. Without one, the button does what a click on its object does.
@@ -366,7 +362,7 @@ from?: number,
  */
 control?: string,
 /**
- * A button that a guide shows in the picture once the step has played.
+ * A change that a guide offers below the caption once the step has played.
  */
 invitation?: Invitation,
 /**
@@ -416,6 +412,14 @@ tone: Tone,
  * A short verdict, such as "Not linearizable".
  */
 title: string,
+/**
+ * The title in plain words, such as "A read was stale", if `title` is a technical term.
+ */
+plain?: string,
+/**
+ * The technical term, such as "PC/EC", if `title` is in plain words.
+ */
+term?: string,
 /**
  * One sentence that supports the verdict, with its full stop.
  */
@@ -598,7 +602,7 @@ label: string,
 is_chosen: boolean, };
 
 /**
- * The panes that a picture shows together, if it has no room for all chosen panes.
+ * The panes that a figure shows together, while it has others behind tabs.
  */
 export type PaneTab = {
 /**
@@ -610,7 +614,15 @@ label: string,
  */
 panes: Array<string>,
 /**
- * True if the picture shows this tab.
+ * False if the tab is a page's offer of panes that are not part of its picture.
+ */
+is_in_picture: boolean,
+/**
+ * True if the tab is open until another is chosen.
+ */
+is_initial: boolean,
+/**
+ * True if the figure shows this tab.
  */
 is_open: boolean, };
 
@@ -895,6 +907,10 @@ export type Value = { raw: number, text: string, display: string,
  */
 default: string,
 /**
+ * The raw value at which the slider ends under the other settings.
+ */
+max: number,
+/**
  * True if the other settings leave this one without an effect on the run, or if it is unlisted.
  */
 idle: boolean,
@@ -1009,10 +1025,6 @@ explanation?: Explanation,
  */
 note?: string,
 /**
- * The time at which the outcome was before the reader changed the network, if it has moved.
- */
-earlier_outcome?: number,
-/**
  * The label of the result before the reader's last change, if that result was different.
  */
 earlier_result?: string,
@@ -1020,6 +1032,10 @@ earlier_result?: string,
  * A sentence that says so if the reader's last change has left the run or its result as it was.
  */
 unchanged?: string,
+/**
+ * Two sentences on what the reader's last move of latency, message loss or crashes has done.
+ */
+network_effect?: string,
 /**
  * A sentence about the random faults before the finding, if none of them touched the episode.
  */
