@@ -9,6 +9,7 @@ use super::evidence::Ending;
 use super::target::GuardianTarget;
 use super::violation::Wording;
 use diagram_kit::summary::draw_arrow;
+use figure::names::node::marked;
 use figure::{Verdict, VerdictStatus};
 use i18n::{tr, translate};
 use scene::layout::Span::{Fixed, Share};
@@ -197,7 +198,11 @@ impl Cards<'_> {
 
     fn draw_evidence(&self, body: Body, card: Rect, scene: &mut Scene) {
         let (Body { rect, style, is_line }, [long, short, remark]) = (body, self.view.remarks());
-        scene.add_hit(Hit::new(GuardianTarget::Evidence, tr!("Evidence: {remark}"), card));
+        let label = match self.view.attempt {
+            Ok(attempt) => tr!("Evidence at {name}: {remark}", name = marked(attempt.actor)),
+            Err(_) => tr!("Evidence: {remark}"),
+        };
+        scene.add_hit(Hit::new(GuardianTarget::Evidence, label, card));
         let rest = if is_line {
             let slots = Rect { w: rect.w * 0.48, ..rect.inset(0.0, 2.0) };
             let end = self.view.draw_evidence(slots, Anchor::Start, scene);

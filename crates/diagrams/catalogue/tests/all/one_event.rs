@@ -68,7 +68,7 @@ fn guardian_contradiction(figure: &Figure, scene: &Scene) -> Option<String> {
         }
     }
     let evidence = &scene.hits.iter().find(|hit| hit.target.as_str() == "evidence")?.label;
-    let is_enough = |n| *evidence == format!("Evidence: {n} of {n} required servers");
+    let is_enough = |n| evidence.ends_with(&format!(": {n} of {n} required servers"));
     if action.starts_with("Action: blocked") && (2..=4).any(is_enough) {
         return Some(format!("{action}, but {evidence}"));
     }
@@ -93,7 +93,7 @@ fn a_late_retry_does_not_replace_the_attempt_that_answered() {
         Some("If switched on: x = 2 not confirmed")
     );
     let evidence = scene.hits.iter().find(|hit| hit.target.as_str() == "evidence");
-    assert_eq!(evidence.expect("evidence").label, "Evidence: 2 of 3 required servers");
+    assert_eq!(plain(&evidence.expect("evidence").label), "Evidence at B: 2 of 3 required servers");
 }
 
 #[test]

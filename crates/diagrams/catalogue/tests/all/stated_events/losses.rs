@@ -145,10 +145,6 @@ pub const RULES: &[Rule] = &[
     Rule("(replica |){node} is down", Event(|it| it.run.was_down(it.text(0), it.now, it.now))),
     Rule("replica {node} was down", Event(|it| it.run.was_down(it.text(0), Time::ZERO, it.now))),
     Rule(
-        "Crashes so far: {n}",
-        Event(|it| it.run.past(it.now).of_kind(Crash).count() == it.number(0)),
-    ),
-    Rule(
         "(|Leader |Node ){node} crashes(|, and sends nothing more| and falls silent)",
         Event(|it| it.happens(Crash, it.text(0), "")),
     ),

@@ -94,7 +94,10 @@ fn picture(figure: &mut Figure, view: usize) -> Vec<Passage> {
             Item::Text { at, text, .. } if area.inset(-4.0, -4.0).contains(*at) => Some(&**text),
             _ => None,
         });
-        Passage::new(figure.now(), Place::Pane(id), labels)
+        // The evidence of `guardian` is drawn as slots, and only its accessible name has their count.
+        let slots = scene.hits.iter().filter(|hit| hit.target.as_str() == "evidence");
+        let counts = slots.filter(|hit| area.overlaps(hit.rect)).map(|hit| &*hit.label);
+        Passage::new(figure.now(), Place::Pane(id), labels.chain(counts))
     };
     panes.into_iter().map(read_pane).collect()
 }

@@ -28,7 +28,7 @@ pub const RULES: &[Rule] = &[
         }),
     ),
     Rule(
-        "Evidence at {node}: ({n} of {n} required|Enough: {n}) server(|s)",
+        "Evidence at {node}: {n} of {n} required server(|s)",
         Event(|it| it.number(1) <= supporters(it)),
     ),
     Rule(
@@ -55,14 +55,6 @@ pub const RULES: &[Rule] = &[
             let succeeds = write.fate(Time::MAX) == Fate::Answered
                 && it.run.attempts(write, write.ended).len() == 1;
             !succeeds || it.now < write.ended && it.beside("Blocked").is_none()
-        }),
-    ),
-    Rule(
-        "Only {nodes} (replies|reply)",
-        Event(|it| {
-            it.nodes(0).all(|node| {
-                it.messages().any(|message| message.from == node && message.ended >= it.now)
-            })
         }),
     ),
     Rule(
