@@ -1,10 +1,12 @@
 //! The sentences that narrate the run of the user's design in the search.
 
 use super::diagram::Frontier;
+use super::target::FrontierTarget;
 use figure::run::Run as _;
 use figure::{Cue, CueKind, sentences};
 use i18n::tr;
-use machine::{NodeId, Time};
+use machine::Time;
+use scene::Target;
 use store_kit::cluster::{ClusterAt, Narrator};
 
 /// Returns the cues. Playback skips the steady traffic before the first fault or intervention.
@@ -25,7 +27,7 @@ pub fn narrate(at: ClusterAt<'_, Frontier>) -> Vec<Cue> {
         &tr!("Your design has one replica." | "Your design has {count} replicas." % replicas),
         &tr!("It serves users in one region." | "It serves users in {count} regions." % users),
     );
-    let actors = (0..replicas + users).map(|node| report.actor(NodeId(node as u8)));
-    cues.push(Cue::new(CueKind::Introduction, Time::ZERO, text).about(actors));
+    let design: Target = FrontierTarget::UserDesign.into();
+    cues.push(Cue::new(CueKind::Introduction, Time::ZERO, text).about([design]));
     cues
 }

@@ -73,11 +73,14 @@ pub fn problems(figure: &mut Figure) -> Vec<String> {
     let (narration, end) = (figure.narration(), figure.end());
     let mut problems = Vec::new();
     // A run of no steps, such as one that waits for the reader, has no message to show.
-    // Neither has a limit of `layers` that no small run fits, for which the picture draws no network.
-    let has_run = figure.entry().id != "layers" || {
-        figure.seek(end);
-        !networks_in_tabs(figure, SIZES[0]).is_empty()
-    };
+    // Neither has a limit of `layers` that no small run fits, for which the picture draws no network,
+    // nor has the search of `frontier`, which is a chart.
+    let is_search = figure.entry().id == "frontier" && figure.panes()[0].id == "chart";
+    let has_run = !is_search
+        && (figure.entry().id != "layers" || {
+            figure.seek(end);
+            !networks_in_tabs(figure, SIZES[0]).is_empty()
+        });
     if end > Time::ZERO && has_run && narration.cues.iter().all(|cue| cue.key_messages.is_empty()) {
         problems.push("no cue has a key message".to_owned());
     }
