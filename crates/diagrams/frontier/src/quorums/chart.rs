@@ -169,9 +169,14 @@ impl Chart<'_> {
         }
     }
 
+    /// Returns the room for the label between the red corner and the frontier.
+    fn gap_room(&self) -> Rect {
+        self.room((0.21, 0.57), (0.3, 0.64))
+    }
+
     fn name_regions(&mut self) {
         self.name_corner();
-        let room = self.room((0.21, 0.57), (0.3, 0.64));
+        let room = self.gap_room();
         let wordings = [tr!("hollow dots: no overlap"), tr!("no overlap")];
         draw_wordings(self.scene, room, (&GAP, &wordings), self.note);
         let room = self.room((0.12, 0.58), (0.66, 0.86));
@@ -217,7 +222,8 @@ impl Chart<'_> {
                 note,
             );
         }
-        let h = heading.font.line_height() * if is_renamed { 2.0 } else { 1.0 };
+        let (free, one_line) = (line.y - self.gap_room().bottom(), heading.font.line_height());
+        let h = if is_renamed && free >= 2.0 * one_line { 2.0 * one_line } else { one_line };
         let room = Rect { y: line.y - h, h, ..line };
         draw_wordings(self.scene, room, (&IMPOSSIBLE_ZONE, &[title]), heading);
         let statement = tr!(
