@@ -29,7 +29,7 @@ fn texts(scene: &Scene) -> impl Iterator<Item = &str> {
 /// Returns the controls and the instructions in a scene.
 fn controls(scene: &Scene) -> Vec<String> {
     let buttons = scene.hits.iter().filter(|hit| {
-        let kinds = ["switch", "layer:", "choice:", "lens:"];
+        let kinds = ["layer:", "choice:", "lens:"];
         kinds.iter().any(|kind| hit.target.as_str().starts_with(kind))
             || ["tool", "edit", "spot", "region"].contains(&hit.symbol)
     });

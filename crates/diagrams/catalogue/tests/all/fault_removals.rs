@@ -133,7 +133,7 @@ fn a_dropped_packet_and_the_loss_rate_are_both_tested() {
     assert_eq!((faults, report.untested, report.notes.len()), (vec!["drop", "loss"], 0, 0));
     assert!(
         sufficient(&report)[0]
-            .starts_with("The drop of packet 21 alone gives a similar result: 20.0")
+            .starts_with("The drop of packet 21 alone gives a similar result: So far, 20.0")
     );
 }
 

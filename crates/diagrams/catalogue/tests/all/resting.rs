@@ -150,7 +150,7 @@ fn a_scripted_opening_keeps_its_result_on_a_worse_network() {
 #[test]
 fn a_static_image_has_the_title_of_its_finding_and_keeps_its_size() {
     let mut figure = opening("cap");
-    let title = figure.report().headline.title;
+    let title = figure.report().headline.lines().0.to_owned();
     let count = |scene: &Scene| {
         scene
             .items

@@ -8,6 +8,7 @@ use figure::{FactKind as F, Figure};
 fn with_five_replicas(id: &str) -> Figure {
     let name = match id {
         "cap" => "minority-read",
+        "guardian" => "two-leaders",
         "modes" => "unaware",
         _ => return opening(id),
     };
