@@ -97,7 +97,7 @@ fn picture(figure: &mut Figure, view: usize) -> Vec<Passage> {
         // The evidence of `guardian` is drawn as slots, and only its accessible name has their count.
         let slots = scene.hits.iter().filter(|hit| hit.target.as_str() == "evidence");
         let counts = slots.filter(|hit| area.overlaps(hit.rect)).map(|hit| &*hit.label);
-        Passage::new(figure.now(), Place::Pane(id), labels.chain(counts))
+        Passage::new(figure.now(), Place::Pane(id), counts.chain(labels))
     };
     panes.into_iter().map(read_pane).collect()
 }
