@@ -14,7 +14,13 @@ test("a playhead reaches only the steps of its own run, and never the opening", 
 });
 
 test("a step adds the first pane that the step before it lacks", () => {
-  const steps = stepsOf(["diagram", 0], ["diagram?panes=stage", 0], ["diagram?panes=stage,summary", 0], ["diagram?panes=summary", 0], ["diagram", 0]);
+  const steps = stepsOf(
+    ["diagram", 0],
+    ["diagram?panes=stage", 0],
+    ["diagram?panes=stage,summary", 0],
+    ["diagram?panes=summary", 0],
+    ["diagram", 0],
+  );
   const added = [1, 2, 3, 4].map((index) => addedPane(steps, index));
   assert.deepEqual(added, ["stage", "summary", undefined, undefined]);
 });
