@@ -62,7 +62,9 @@ test("a bare figure without a view reserves the height of its default view", () 
 
 test("a bare figure reserves the height of its default panes, or else that of one pane", () => {
   // A diagram whose default settings have panes, and whose panes are stacked on a phone.
-  const [id, { heights, when }] = Object.entries(STACKS).find(([, it]) => it.when && it.when[1] === it.when[2] && it.heights[0] > 500);
+  const [id, heights, when] = ["stacked", [530, 530, 270], ["kind", "panes", "panes"]];
+  STACKS[id] = { heights, when };
+  EXAMPLES[id] = { "": {} };
   const [narrow, , wide] = heights;
   const plain = reserved({ src: "other", view: null });
   assert.deepEqual(reserved({ src: `${id}?v=2`, view: null }), [narrow, Math.max(wide, plain[1])]);
