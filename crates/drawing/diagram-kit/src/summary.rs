@@ -138,6 +138,32 @@ pub fn draw_key(scene: &mut Scene, line: Rect, items: &[(Color, &str)]) {
     }
 }
 
+/// Outlines the place that the reader has chosen, if a control or another pane is beside the summary.
+pub fn outline_choice(scene: &mut Scene, rect: Rect, radius: f32) {
+    if scene.marks_choice {
+        scene.rect(rect, radius, Style::stroke(Color::Ink, 2.5));
+    }
+}
+
+/// Draws a name above its note, in the middle of `room`. Either one takes the room of the other if
+/// that is hidden.
+pub fn draw_name_and_note(scene: &mut Scene, room: Rect, name: &Label, note: &Label) {
+    let text = scene.typography();
+    let [name_height, note_height] =
+        [(name, text.heading), (note, text.label)].map(|(it, style)| {
+            if it.is_hidden(scene) {
+                0.0
+            } else {
+                style.font.wrapped_height(&it.shown(scene), room.w)
+            }
+        });
+    let total = name_height + note_height;
+    let room = room.centered(room.w, room.h.min(total + 1.0));
+    let (top, bottom) = room.split_top(room.h * name_height / total.max(1.0));
+    draw_label(scene, top, (name, &[]), text.heading);
+    draw_label(scene, bottom, (note, &[]), text.label);
+}
+
 /// Returns the width and the height of the mark that [`mark_this_run`] draws.
 #[must_use]
 pub fn this_run_size(scene: &Scene) -> (f32, f32) {

@@ -86,6 +86,8 @@ pub struct Entry {
     pub labels: &'static [crate::panes::Label],
     /// The ids of the labels that the diagram's card on the front page leaves out.
     pub minor_labels: &'static [&'static str],
+    /// The ids of deleted labels. A link may still name them.
+    pub retired_labels: &'static [&'static str],
     /// The items of the menu "Inspect", in order.
     pub offers: &'static [Offer],
     /// The code that draws the views `sketch` and `sequence`, if the diagram offers them.
@@ -162,6 +164,7 @@ impl Entry {
             retired: &[],
             retired_panes: &[],
             minor_labels: &[],
+            retired_labels: &[],
             history: false,
             // Messages, processes and operations, by the prefixes of `RunTarget`.
             causal: &["m", "n", "o"],

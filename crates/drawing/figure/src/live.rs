@@ -139,6 +139,8 @@ pub struct Figure {
     hides_idle_clients: bool,
     /// True if the figure has a latency slider, so that the sketch states durations.
     shows_durations: bool,
+    /// True if an author has given the figure a control.
+    has_controls: bool,
     /// The time at which the link starts the sketch and the sequence.
     since: Option<Time>,
     /// The effect of a change of settings on the times of the interventions.
@@ -217,6 +219,7 @@ impl Figure {
             shows_curve: false,
             shows_sketch: false,
             shows_durations: false,
+            has_controls: false,
             beats: OnceCell::new(),
             earlier_outcomes: None,
         }
@@ -228,7 +231,7 @@ impl Figure {
         self.reset_run_status();
         warnings.extend(entry.view_index(link.view.as_deref()).err());
         let names = Names::parse(&link.names, &mut warnings).with_aliases(entry.process);
-        self.names = names.with_known_labels(entry.labels, &mut warnings);
+        self.names = names.with_known_labels(entry.labels, entry.retired_labels, &mut warnings);
         self.pane_state = PaneState::new(crate::panes::parse(&link.panes, entry, &mut warnings));
         let notes = crate::notes::parse(&link.notes, &mut warnings);
         let is_late = link.moment.is_some_and(|moment| link.since > Some(moment));

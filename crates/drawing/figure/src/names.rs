@@ -27,7 +27,10 @@ use scene::{Hit, Item, Scene, Unfitted};
 pub const LENGTH_MAX: usize = 16;
 
 /// The largest number of characters in the text of a fixed label.
-pub const LABEL_LENGTH_MAX: usize = 40;
+pub const LABEL_LENGTH_MAX: usize = 200;
+
+/// The id of a deleted label that every diagram had.
+const RETIRED_LABEL: &str = "this-run";
 
 /// The character that stands for the argument in a formatted message.
 const GAP: char = '\0';
@@ -78,26 +81,33 @@ impl Names {
     }
 
     fn add_label(&mut self, id: &str, text: &str) -> Result<(), Warning> {
-        let is_valid = (1..=LABEL_LENGTH_MAX).contains(&text.chars().count())
+        let is_valid = text.chars().count() <= LABEL_LENGTH_MAX
             && !text.contains(char::is_control)
             && self.2.iter().all(|(known, _)| known != id);
         if is_valid {
             self.2.push((id.to_owned(), text.to_owned()));
             return Ok(());
         }
-        let (id, limit) = (prefix(id, LABEL_LENGTH_MAX), LABEL_LENGTH_MAX);
+        let (id, limit) = (prefix(id, 2 * LENGTH_MAX), LABEL_LENGTH_MAX);
         let message = tr!("names: give the label {id} one text of at most {limit} characters.");
         Err(Warning::adjustment("names", message))
     }
 
     /// Removes the texts of the labels that a diagram does not have, and adds a warning for each.
     #[must_use]
-    pub fn with_known_labels(mut self, labels: &[Label], warnings: &mut Vec<Warning>) -> Self {
-        let is_unknown = |(id, _): &mut (String, String)| {
-            id != Label::THIS_RUN.id && labels.iter().all(|it| it.id != id)
-        };
-        for (id, _) in self.2.extract_if(.., is_unknown) {
-            let id = prefix(&id, LABEL_LENGTH_MAX);
+    pub fn with_known_labels(
+        mut self,
+        labels: &[Label],
+        retired: &[&str],
+        warnings: &mut Vec<Warning>,
+    ) -> Self {
+        for (id, _) in self.2.extract_if(.., |(id, _)| labels.iter().all(|it| it.id != id)) {
+            if id == RETIRED_LABEL || retired.contains(&id.as_str()) {
+                let message = tr!("The picture no longer has the label {id}.");
+                warnings.push(Warning::remark("names", message));
+                continue;
+            }
+            let id = prefix(&id, 2 * LENGTH_MAX);
             let ids = labels.iter().map(|label| label.id).collect::<Vec<_>>().join(", ");
             let message = if labels.is_empty() {
                 tr!("names: \"{id}\" is not an id. The ids of this diagram are like A, c1, x or \
@@ -461,15 +471,17 @@ mod tests {
         let read = |text: &str| {
             let mut warnings = Vec::new();
             let names = Names::parse(text, &mut warnings);
-            let names = names.with_known_labels(&[Label { id: "normal", text: "" }], &mut warnings);
+            let names =
+                names.with_known_labels(&[Label { id: "normal", text: "" }], &[], &mut warnings);
             (names.to_link_value(), warnings.len())
         };
         let longest = format!("A:Oslo,normal:{}", "é".repeat(LABEL_LENGTH_MAX));
         assert_eq!(read(&longest), (longest.clone(), 0));
-        let with_comma = "A:Oslo,normal:Fast, but stale,this-run:our outage";
+        let with_comma = "A:Oslo,normal:Fast, but stale";
+        assert_eq!(read("normal:,A:Oslo"), ("A:Oslo,normal:".to_owned(), 0));
         assert_eq!(read(with_comma), (with_comma.to_owned(), 0));
         assert_eq!(read("normal:Fast, stale,A:Oslo,"), ("A:Oslo,normal:Fast, stale".to_owned(), 0));
-        for bad in [&format!("{longest}e"), "A:Oslo,floor:Last resort", "A:Oslo,normal:"] {
+        for bad in [&format!("{longest}e"), "A:Oslo,floor:Last resort", "A:Oslo,this-run:ours"] {
             assert_eq!(read(bad), ("A:Oslo".to_owned(), 1), "{bad}");
         }
     }

@@ -28,6 +28,10 @@ pub struct Pane {
     pub about: &'static str,
     /// The smallest width and height, without the margin.
     pub size_min: (f32, f32),
+    /// The parameters whose controls visibly change the pane. Only a summary declares them.
+    pub controls: &'static [&'static str],
+    /// False if nothing travels in the pane, so that it needs no Play button.
+    pub moves: bool,
     /// The place among other panes.
     pub place: Place,
     /// True if the pane is part of the picture that a link without the key `panes` shows.
@@ -70,6 +74,8 @@ impl Pane {
             group_label,
             about: "",
             size_min,
+            controls: &[],
+            moves: true,
             place,
             is_default: true,
             has_tab: true,
@@ -134,10 +140,17 @@ impl Label {
         scene.labels.iter().find(|(id, _)| id == self.id).map(|(_, text)| text.as_str())
     }
 
-    /// Returns true if the picture leaves the label out, as a thumbnail does with the minor ones.
+    /// Returns true if an empty text hides the label, as that of an author or of a thumbnail does.
     #[must_use]
     pub fn is_hidden(&self, scene: &Scene) -> bool {
         self.renamed(scene).is_some_and(str::is_empty)
+    }
+
+    /// Returns the items of a list: the parts of the label's text between its bars (`|`).
+    #[must_use]
+    pub fn items(&self, scene: &Scene) -> Vec<String> {
+        let text = self.shown(scene);
+        text.split('|').map(str::trim).filter(|it| !it.is_empty()).map(str::to_owned).collect()
     }
 
     /// Returns the author's text, or else the built-in one.

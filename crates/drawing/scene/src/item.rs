@@ -275,6 +275,8 @@ pub struct Scene {
     pub highlights: Vec<Target>,
     /// True if the scene is for print. Views then omit their controls and instructions.
     pub print: bool,
+    /// True if a control or another pane is beside a summary, which then outlines the reader's choice.
+    pub marks_choice: bool,
     /// True if the picture lacks a result that is still being computed. A page then shows progress.
     pub is_provisional: bool,
     /// True if a sequence has room for only a part of its run.

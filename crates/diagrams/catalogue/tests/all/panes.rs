@@ -7,7 +7,6 @@ use crate::messages::pseudo_language;
 use crate::view_checks::texts;
 use content::languages;
 use figure::image::{PrintOptions, print_scene};
-use figure::names::LABEL_LENGTH_MAX;
 use figure::panes::{Label, SUMMARY};
 use figure::{Entry, Figure, Frame, Pane};
 use machine::Time;
@@ -225,7 +224,6 @@ fn an_authors_long_label_wraps_or_is_recorded_as_unfitted() {
     let mut problems = Vec::new();
     for entry in with_panes() {
         let (mut figure, words) = renamed_summary(entry, REST);
-        assert_eq!(words[0].len() + REST.len(), LABEL_LENGTH_MAX);
         let mut all = scenes(&mut figure);
         let ids: Vec<_> = entry.panes.iter().map(|pane| pane.id).collect();
         figure.set_panes(&ids.join(",")).expect("known panes");

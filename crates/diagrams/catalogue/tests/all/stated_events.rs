@@ -17,7 +17,7 @@ mod replies;
 mod requests;
 mod rule;
 mod run;
-mod starts;
+pub mod starts;
 
 use self::checker::Checker;
 use crate::helpers::{assert_none, entry, selected};

@@ -23,7 +23,7 @@ pub(super) struct PaneState {
     /// False if the picture must show all its panes at once.
     pub(super) has_tabs: bool,
     /// True if the other panes have tabs too, unless the link chooses the panes.
-    offers_others: bool,
+    pub(super) offers_others: bool,
     /// The factor by which the last picture was scaled down.
     pub(super) scale: f32,
 }

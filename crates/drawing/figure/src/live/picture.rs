@@ -28,6 +28,8 @@ impl Figure {
         self.pane_state.scale = scale;
         let Frame { width, height, .. } = frame;
         into.clear(width / scale, height / scale);
+        let can_change = self.has_controls || self.pane_state.offers_others;
+        into.marks_choice = panes.len() > 1 || (can_change && !into.print);
         into.panes = panes;
         self.draw_view(Frame { width: into.width, height: into.height, ..frame }, play, into);
         if scale < 1.0 {
@@ -119,8 +121,9 @@ impl Figure {
     }
 
     /// Names the parameters that have a control. With a latency slider, the sketch and the sequence
-    /// state durations.
+    /// state durations. With any control, a summary outlines the reader's choice.
     pub fn set_controls(&mut self, ids: &[&str]) {
+        self.has_controls = !ids.is_empty();
         let is_shown = |key: &&str| ids.contains(key) && self.params.text(key).is_some();
         let shows_durations = LATENCY_KEYS.iter().any(is_shown);
         if std::mem::replace(&mut self.shows_durations, shows_durations) != shows_durations {

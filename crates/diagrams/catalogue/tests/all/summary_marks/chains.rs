@@ -1,0 +1,1 @@
+//! The marks of `guarantees`, `layers` and `evidence-cost`.

@@ -1,0 +1,1 @@
+//! The marks of `flp-triangle`, `bivalence` and `frontier`.

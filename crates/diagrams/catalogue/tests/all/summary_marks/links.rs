@@ -1,0 +1,1 @@
+//! The marks of `partitions`, `hol`, `evidence`, `modes` and `guardian`.

@@ -1,0 +1,1 @@
+//! The marks of `cap`, `pacelc`, `quorums` and `latency`.
