@@ -20,7 +20,7 @@ use scene::{Color, DrawnNetwork, DrawnNode, Hit, Playback, Point, Rect, Scene, S
 /// The largest size of the drawing.
 const SIZE_MAX: (f32, f32) = (780.0, 440.0);
 /// The smallest width that has room for the rows' names, and the width of those names.
-const NAMED_WIDTH_MIN: f32 = 430.0;
+const NAMED_WIDTH_MIN: f32 = 390.0;
 const NAME_WIDTH: f32 = 80.0;
 /// The share of its way after which a late vote waits.
 const WAITING_SHARE: f32 = 0.72;
