@@ -60,6 +60,8 @@ impl Policy {
         let mut unused = unused_keys(&figure, &Link::parse(link).0);
         unused.retain(|it| self.refuses(it) && warnings.iter().all(|known| known.key != it.key));
         warnings.extend(unused);
+        let retired = figure.retired_labels().into_iter();
+        warnings.extend(retired.map(|it| Warning::remark("names", it.message)));
         self.report(&warnings)?;
         Ok((figure, warnings))
     }

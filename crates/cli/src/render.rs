@@ -212,8 +212,9 @@ impl Args {
             options.size.1 -= image::print_scene(figure, &options).spare_height.floor();
         }
         make_room(figure, &mut options);
-        for label in image::cut_labels(figure, &options) {
-            terminal::print_stderr(&format!("warning: {}\n", in_english(|| label.warning())));
+        let scene = image::print_scene(figure, &options);
+        for warning in figure.cut_labels(&scene) {
+            terminal::print_stderr(&format!("warning: {}\n", warning.message));
         }
         encode(figure, &options, png_scale, &replay_url, rasterizer)
     }

@@ -116,7 +116,7 @@ fn check(args: &CheckArgs, out: &mut dyn Write) -> Result<ExitStatus> {
         write!(out, "{report}")?;
         out.flush()?;
         // An error is returned only now, so that the steps before it are still printed.
-        let problems = problems?;
+        let problems = [problems?, story.idle_controls(ENTRIES)].concat();
         has_warnings |= problems.iter().any(|problem| problem.kind == ProblemKind::Warning);
         worst = worst.max(source.report(problems, !no_strict));
         if let Some(locale) = locale {
@@ -276,6 +276,7 @@ impl StoryFile {
             let is_tolerated = match problem.kind {
                 ProblemKind::Error => false,
                 ProblemKind::Warning => !is_strict,
+                ProblemKind::Hint => true,
                 ProblemKind::Highlight => !self.strict_highlights,
             };
             let (outcome, prefix) =

@@ -1,9 +1,11 @@
-//! Finds the settings in the option `params` whose controls a reader never sees.
+//! Finds the settings in the option `params` whose controls a reader never sees, or that change nothing.
 
 use crate::block::Block;
 use crate::error::BlockError;
-use figure::Figure;
-use params::Spec;
+use crate::run::{Run, Runs};
+use content::story::Story;
+use figure::{Figure, image};
+use params::{Link, Spec};
 use std::collections::BTreeSet;
 
 /// Returns a warning for each setting in `params` that does not apply to the block's runs, unless
@@ -37,4 +39,17 @@ pub fn hidden(block: &Block, figure: &Figure, second: Option<&Figure>) -> Vec<Bl
         Some(option.error(message))
     };
     option.ids().filter_map(warning).collect()
+}
+
+/// Returns a warning for each control in `params` that does not change the block's chosen panes.
+pub fn idle(block: &Block, runs: &Runs, story: Option<&Story>) -> Vec<BlockError> {
+    let Some(option) = block.option("params") else { return Vec::new() };
+    let entry = runs.first.figure.entry();
+    let link = |run: &Run| Link { view: run.view.clone(), ..run.figure.opened().clone() };
+    let links = match story {
+        Some(story) => story.step_links(entry),
+        None => [&runs.first].into_iter().chain(&runs.second).map(link).collect(),
+    };
+    let warnings = image::idle_controls(entry, &links, &option.ids().collect::<Vec<_>>());
+    warnings.iter().map(|it| option.error(format!("params: {it}"))).collect()
 }

@@ -13,8 +13,8 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use content::story::locale::{in_english, is_translating};
 use content::story::{ReachedStep, Story};
-use figure::Figure;
-use figure::image::{self, CutLabel, Excerpt, PrintOptions};
+use figure::image::{self, Excerpt, PrintOptions};
+use figure::{Figure, Frame};
 use i18n::translate;
 use params::Link;
 use po_files::east_asian::with_fonts;
@@ -67,7 +67,7 @@ impl Picture {
         let is_whole = !book.html || block.scenario.is_some() || link.scenario.is_some();
         let stacks_panes = block.switch("bare").is_some()
             && figure.stacked_height(options.view, PHONE_WIDTH).is_some();
-        let (mut excerpt, mut cut_labels) = (None, Vec::new());
+        let mut excerpt = None;
         let mut draw = |width| {
             let height = if stacks_panes && book.html { BARE_HEIGHT } else { options.size.1 };
             let mut options = PrintOptions { size: (width, height), ..options.clone() };
@@ -76,10 +76,6 @@ impl Picture {
                 excerpt = excerpt.or(image::excerpt(figure, &options));
             } else {
                 options.fit_page_height(figure);
-            }
-            // A story checks the labels in its own steps.
-            if block.steps.is_empty() {
-                cut_labels.extend(image::cut_labels(figure, &options));
             }
             let svg = with_fonts(image::render_print(figure, &options), block.value("language"));
             let url = match book.page {
@@ -92,11 +88,14 @@ impl Picture {
         let narrow = ((is_sketch || stacks_panes) && book.html).then(|| draw(PHONE_WIDTH));
         // Any release may redraw a picture, so these warnings fail no book.
         if let Some(hints) = book.hints {
-            in_english(|| {
-                let warnings = excerpt.map(Excerpt::warning).into_iter();
-                let warnings = warnings.chain(cut_labels.iter().map(CutLabel::warning));
-                hints.borrow_mut().extend(warnings.map(|it| BlockError::new(block.line, it)));
-            });
+            let mut warnings = Vec::from_iter(in_english(|| excerpt.map(Excerpt::warning)));
+            // A story checks the labels in its own steps.
+            if block.steps.is_empty() {
+                let (width, height) = image.size;
+                let frame = Frame { width, height, view: options.view, zoom: options.zoom };
+                warnings.extend(figure.label_warnings(frame).into_iter().map(|it| it.message));
+            }
+            hints.borrow_mut().extend(warnings.iter().map(|it| BlockError::new(block.line, it)));
         }
         Self {
             image,
@@ -201,6 +200,9 @@ impl Pictures {
             runs.check_options(block, book)?;
         }
         let entry = runs.first.figure.entry();
+        if let Some(hints) = book.hints {
+            hints.borrow_mut().extend(crate::controls::idle(block, &runs, story));
+        }
         book.warn(runs.first.choose_curve(block).err().map(block_error))?;
         let draw = |mut run| Picture::of_run(&mut run, block, &style, book).map_err(block_error);
         let runs = runs.into_shown(block)?.into_iter().map(draw).collect::<Result<_, _>>()?;

@@ -59,9 +59,10 @@ pub const NUMBERS_WARNING: &str = "this scenario loses or holds single messages 
 fn keep_names(block: &mut Block) {
     let Some(option) = block.options.iter_mut().find(|it| it.key == "names") else { return };
     let id = |item: &str| item.split(':').next().unwrap_or_default().trim().to_owned();
-    let renamed: Vec<String> = option.value.split(',').map(id).collect();
+    let renamed: Vec<String> = figure::names::items(&option.value).into_iter().map(id).collect();
     let compiled = Link::parse(&block.link).0.names;
-    let kept = compiled.split(',').filter(|item| !renamed.contains(&id(item)));
+    let kept =
+        figure::names::items(&compiled).into_iter().filter(|item| !renamed.contains(&id(item)));
     let items = kept.chain([option.value.as_str()]).filter(|item| !item.is_empty());
     option.value = items.collect::<Vec<_>>().join(",");
 }

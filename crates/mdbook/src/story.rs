@@ -64,6 +64,8 @@ pub fn play(
         let warnings = match problem.kind {
             ProblemKind::Error => None,
             ProblemKind::Warning => book.warnings,
+            ProblemKind::Hint if book.hints.is_none() => continue,
+            ProblemKind::Hint => book.hints,
             ProblemKind::Highlight => book.highlight_warnings,
         };
         warnings.ok_or_else(|| located(&problem))?.borrow_mut().push(located(&problem));

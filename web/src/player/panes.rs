@@ -14,6 +14,11 @@ impl Player {
         to_js(&self.figure.pane_choices())
     }
 
+    /// Returns the warnings for the author of the labels, about this frame and about a phone.
+    pub fn label_warnings(&mut self) -> Vec<String> {
+        self.figure.label_warnings(self.frame).into_iter().map(|it| it.message).collect()
+    }
+
     /// Chooses the panes, from a value of the link key `panes`. Returns the problem with it, if any.
     #[wasm_bindgen(unchecked_return_type = "wire.Issue | undefined")]
     pub fn set_panes(&mut self, ids: &str) -> JsValue {

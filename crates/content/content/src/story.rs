@@ -24,7 +24,7 @@ pub use playback::ReachedStep;
 pub use syntax::syntax_advice;
 
 use crate::lessons::{Example, Lesson, Question, Span, Step};
-use figure::names::Names;
+use figure::names::{self, Names};
 use locale::Locale;
 use params::Link;
 use serde::Deserialize;
@@ -96,6 +96,8 @@ pub enum ProblemKind {
     /// A highlighted item is not shown. Any release may redraw a picture, so even a strict check
     /// passes, unless its author has asked for strict highlights.
     Highlight,
+    /// A label or a control does not suit the picture. Any release may redraw it, so no check fails.
+    Hint,
 }
 
 impl Problem {
@@ -110,6 +112,10 @@ impl Problem {
 
     pub(crate) fn warning(line: usize, message: impl Into<String>) -> Self {
         Self { kind: ProblemKind::Warning, ..Self::new(line, message) }
+    }
+
+    fn hint(line: usize, message: impl Into<String>) -> Self {
+        Self { kind: ProblemKind::Hint, ..Self::new(line, message) }
     }
 }
 
@@ -366,18 +372,16 @@ fn read_markdown(step: &mut Step) -> Result<(), String> {
 
 /// Returns an example's names as the value of the link key `names`.
 fn names_link_value(example: &Example) -> Result<String, String> {
-    // The text of a label may have a comma, unless the rest would read as another item.
-    let splits = |(id, name): &(&String, &String)| {
-        name.split_once(',')
-            .is_some_and(|(_, rest)| rest.contains(':') || !figure::names::is_label_id(id))
-    };
-    if let Some((_, name)) = example.names.iter().find(splits) {
-        return Err(format!("names: {name:?} contains a comma, which a name cannot have"));
-    }
     let items: Vec<_> = example.names.iter().map(|(id, name)| format!("{id}:{name}")).collect();
+    if let Some(item) = items.iter().find(|item| names::items(item).len() > 1) {
+        return Err(format!(
+            "names: {item:?} has a comma that would start another name. Only a label's text can \
+             have a comma, and not at its end or before a word and a colon"
+        ));
+    }
     let mut warnings = Vec::new();
-    let names = Names::parse(&items.join(","), &mut warnings);
-    warnings.pop().map_or(Ok(names.to_link_value()), |warning| Err(warning.message))
+    let value = Names::parse(&items.join(","), &mut warnings).to_link_value();
+    warnings.pop().map_or(Ok(value), |warning| Err(format!("names: {}", warning.message)))
 }
 
 fn validate_step(step: &Step, diagram: &str) -> Result<(), String> {

@@ -2,9 +2,9 @@
 //!
 //! Live figures do not use this module. They compute one slice per frame and paint on a canvas.
 
-mod cut_labels;
 mod excerpt;
 mod footer;
+mod idle_controls;
 mod print;
 mod span;
 
@@ -14,9 +14,9 @@ use params::Warning;
 use scene::Scene;
 use svg::Coloring;
 
-pub use cut_labels::{CutLabel, cut_labels};
 pub use excerpt::{Excerpt, excerpt};
 pub use footer::{PrintedLink, append_footers};
+pub use idle_controls::idle_controls;
 pub use print::{BOOK_SIZE, PrintOptions, print_scene, render_print};
 pub use scene::append_scene;
 pub use span::{Span, span_from};

@@ -17,6 +17,7 @@ mod fault_test;
 mod harmless_faults;
 mod incomplete;
 mod instance;
+mod labels;
 mod migration;
 mod network_effect;
 mod notes;
@@ -231,7 +232,8 @@ impl Figure {
         self.reset_run_status();
         warnings.extend(entry.view_index(link.view.as_deref()).err());
         let names = Names::parse(&link.names, &mut warnings).with_aliases(entry.process);
-        self.names = names.with_known_labels(entry.labels, entry.retired_labels, &mut warnings);
+        let is_retired = |id: &str| entry.has_retired_label(id);
+        self.names = names.with_known_labels(entry.labels, &is_retired, &mut warnings);
         self.pane_state = PaneState::new(crate::panes::parse(&link.panes, entry, &mut warnings));
         let notes = crate::notes::parse(&link.notes, &mut warnings);
         let is_late = link.moment.is_some_and(|moment| link.since > Some(moment));

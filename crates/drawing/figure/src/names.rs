@@ -29,9 +29,6 @@ pub const LENGTH_MAX: usize = 16;
 /// The largest number of characters in the text of a fixed label.
 pub const LABEL_LENGTH_MAX: usize = 200;
 
-/// The id of a deleted label that every diagram had.
-const RETIRED_LABEL: &str = "this-run";
-
 /// The character that stands for the argument in a formatted message.
 const GAP: char = '\0';
 
@@ -71,7 +68,7 @@ impl Names {
             } else {
                 let (item, limit) = (prefix(item, 2 * LENGTH_MAX), LENGTH_MAX);
                 let message = tr!(
-                    "names: \"{item}\" is not valid. Give each id, such as A, c1, x or 2, one \
+                    "\"{item}\" is not a valid name. Give each id, such as A, c1, x or 2, one \
                      name of at most {limit} characters, as in A:Oslo."
                 );
                 warnings.push(Warning::adjustment("names", message));
@@ -89,32 +86,24 @@ impl Names {
             return Ok(());
         }
         let (id, limit) = (prefix(id, 2 * LENGTH_MAX), LABEL_LENGTH_MAX);
-        let message = tr!("names: give the label {id} one text of at most {limit} characters.");
+        let message = tr!("Give the label {id} one text of at most {limit} characters.");
         Err(Warning::adjustment("names", message))
     }
 
-    /// Removes the texts of the labels that a diagram does not have, and adds a warning for each.
+    /// Removes the texts of the labels that a diagram has never had, and adds a warning for each.
     #[must_use]
     pub fn with_known_labels(
         mut self,
         labels: &[Label],
-        retired: &[&str],
+        is_retired: &dyn Fn(&str) -> bool,
         warnings: &mut Vec<Warning>,
     ) -> Self {
-        for (id, _) in self.2.extract_if(.., |(id, _)| labels.iter().all(|it| it.id != id)) {
-            if id == RETIRED_LABEL || retired.contains(&id.as_str()) {
-                let message = tr!("The picture no longer has the label {id}.");
-                warnings.push(Warning::remark("names", message));
-                continue;
-            }
+        let is_known = |id: &str| is_retired(id) || labels.iter().any(|it| it.id == id);
+        for (id, _) in self.2.extract_if(.., |(id, _)| !is_known(id)) {
             let id = prefix(&id, 2 * LENGTH_MAX);
             let ids = labels.iter().map(|label| label.id).collect::<Vec<_>>().join(", ");
-            let message = if labels.is_empty() {
-                tr!("names: \"{id}\" is not an id. The ids of this diagram are like A, c1, x or \
-                     2.")
-            } else {
-                tr!("names: there is no label \"{id}\". The labels are: {ids}.")
-            };
+            let message = tr!("There is no label \"{id}\". A comma before a word and a colon \
+                               starts a new name. The labels are: {ids}.");
             warnings.push(Warning::adjustment("names", message));
         }
         self
@@ -350,14 +339,18 @@ impl Names {
     }
 }
 
-/// Splits the value of the key `names` at its commas. A label's text keeps a comma that no id follows.
-fn items(text: &str) -> Vec<&str> {
+/// Splits the value of the key `names` at its commas. A label's text keeps a comma, unless one word
+/// and a colon follow it. `namesIn` in `web/js/story/draft.js` follows the same rule.
+#[must_use]
+pub fn items(text: &str) -> Vec<&str> {
     let (mut items, mut start) = (Vec::new(), 0);
     for (comma, _) in text.match_indices(',') {
         let is_label =
             text[start..comma].split_once(':').is_some_and(|(id, _)| is_label_id(id.trim()));
         let next = text[comma + 1..].split(',').next().unwrap_or_default();
-        if !is_label || next.contains(':') || next.trim().is_empty() {
+        let is_word = |id: &str| id.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'-');
+        let starts_item = next.split_once(':').is_some_and(|(id, _)| is_word(id.trim()));
+        if !is_label || starts_item || next.trim().is_empty() {
             items.push(&text[start..comma]);
             start = comma + 1;
         }
@@ -471,17 +464,18 @@ mod tests {
         let read = |text: &str| {
             let mut warnings = Vec::new();
             let names = Names::parse(text, &mut warnings);
-            let names =
-                names.with_known_labels(&[Label { id: "normal", text: "" }], &[], &mut warnings);
+            let labels = [Label { id: "normal", text: "" }];
+            let names = names.with_known_labels(&labels, &|id| id == "gone", &mut warnings);
             (names.to_link_value(), warnings.len())
         };
         let longest = format!("A:Oslo,normal:{}", "é".repeat(LABEL_LENGTH_MAX));
         assert_eq!(read(&longest), (longest.clone(), 0));
-        let with_comma = "A:Oslo,normal:Fast, but stale";
         assert_eq!(read("normal:,A:Oslo"), ("A:Oslo,normal:".to_owned(), 0));
-        assert_eq!(read(with_comma), (with_comma.to_owned(), 0));
+        for kept in ["normal:Fast, but stale", "normal:CP: a, b|AP: c, and then: d", "gone:ours"] {
+            assert_eq!(read(kept), (kept.to_owned(), 0));
+        }
         assert_eq!(read("normal:Fast, stale,A:Oslo,"), ("A:Oslo,normal:Fast, stale".to_owned(), 0));
-        for bad in [&format!("{longest}e"), "A:Oslo,floor:Last resort", "A:Oslo,this-run:ours"] {
+        for bad in [&format!("{longest}e"), "A:Oslo,floor:Last resort"] {
             assert_eq!(read(bad), ("A:Oslo".to_owned(), 1), "{bad}");
         }
     }

@@ -119,6 +119,10 @@ pub struct PaneChoice {
     pub label: &'static str,
     /// True if the picture has the pane.
     pub is_chosen: bool,
+    /// The words of the option `params` whose controls are known to change the pane.
+    pub controls: Vec<&'static str>,
+    /// False if the pane needs no Play button.
+    pub moves: bool,
 }
 
 /// A fixed label of a summary, which the link key `names` can replace.
@@ -157,6 +161,14 @@ impl Label {
     #[must_use]
     pub fn shown(&self, scene: &Scene) -> String {
         self.renamed(scene).unwrap_or(translate(self.text)).to_owned()
+    }
+}
+
+impl Entry {
+    /// Returns true if a label with this id has been deleted. Every diagram had the label `this-run`.
+    #[must_use]
+    pub fn has_retired_label(&self, id: &str) -> bool {
+        id == "this-run" || self.retired_labels.contains(&id)
     }
 }
 

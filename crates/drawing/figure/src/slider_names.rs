@@ -63,6 +63,19 @@ impl Entry {
         words.find(|word| self.controls_named(word).iter().any(|it| it.id == key)).unwrap_or(key)
     }
 
+    /// Returns the words by which an author names the controls of some keys. A slider name comes
+    /// before a key.
+    #[must_use]
+    pub fn control_names(&self, keys: &[&'static str]) -> Vec<&'static str> {
+        let names = self.slider_names();
+        let word = |key: &&'static str| {
+            names.iter().find(|(_, keys)| keys.contains(key)).map_or(*key, |(name, _)| *name)
+        };
+        let mut words: Vec<_> = keys.iter().map(word).collect();
+        words.dedup();
+        words
+    }
+
     fn named_sliders(&self, name: &str) -> impl Iterator<Item = &'static Spec> + use<> {
         let label = NAMES.iter().find(|(known, _)| *known == name).map(|(_, label)| *label);
         self.specs.iter().filter(move |spec| Some(spec.label) == label)

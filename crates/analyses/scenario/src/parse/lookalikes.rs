@@ -5,7 +5,7 @@ use crate::statement::{Line, NameUse};
 use crate::stores::KEYS;
 use crate::warning::{Ambiguities, Ambiguity};
 use figure::Server;
-use figure::names::is_label_id;
+use figure::names::{is_label_id, items};
 use params::Link;
 use scene::target::Field;
 use std::collections::BTreeMap;
@@ -20,7 +20,7 @@ pub enum Kind {
 
 /// Returns the names of the link's key `names`, without the texts of fixed labels.
 pub fn names_in(link: &Link) -> impl Iterator<Item = (Kind, &str)> {
-    link.names.split(',').filter_map(|item| {
+    items(&link.names).into_iter().filter_map(|item| {
         let (id, name) = item.split_once(':').filter(|(id, _)| !is_label_id(id.trim()))?;
         let kind = match id.trim().chars().next()? {
             '0'..='9' => Kind::Value,

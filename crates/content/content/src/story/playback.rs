@@ -5,7 +5,7 @@
 
 use super::{Problem, ProblemKind, Story, locale};
 use crate::lessons::{Observed, Step, Unmet};
-use figure::image::{self, BOOK_SIZE, PrintOptions};
+use figure::image::{self, BOOK_SIZE};
 use figure::{Entry, Figure, FocusTarget, Frame, LogLine};
 use machine::Time;
 use params::Link;
@@ -15,9 +15,6 @@ use std::collections::BTreeSet;
 
 /// The size of the picture in which a step's highlights are looked for, as on a desktop.
 const PICTURE_SIZE: (f32, f32) = (902.0, 460.0);
-
-/// The widths at which an author's labels must fit: on paper, and on a phone.
-const LABEL_WIDTHS: [f32; 2] = [BOOK_SIZE.0, 350.0];
 
 /// A step, and its figure at the step's moment.
 pub struct ReachedStep<'a> {
@@ -155,20 +152,36 @@ impl Story {
         Ok(())
     }
 
-    /// Adds a warning for each renamed label that does not fit a step's picture, unless an earlier
-    /// step has caused the same warning.
+    /// Adds the warnings about a step's labels, unless an earlier step has caused the same ones.
     fn check_labels(&self, figure: &mut Figure, view: usize, problems: &mut Vec<Problem>) {
-        for width in LABEL_WIDTHS {
-            let size = (width, BOOK_SIZE.1);
-            let mut options = PrintOptions { view, size, ..PrintOptions::default() };
-            options.make_room_for_panes(figure);
-            for label in image::cut_labels(figure, &options) {
-                let problem = Problem::warning(self.line_of(&label.id), label.warning());
-                if !problems.contains(&problem) {
-                    problems.push(problem);
-                }
+        let (width, height) = BOOK_SIZE;
+        for warning in figure.label_warnings(Frame { width, height, view, zoom: 1.0 }) {
+            let problem = Problem::hint(self.line_of(&warning.key), warning.message);
+            if !problems.contains(&problem) {
+                problems.push(problem);
             }
         }
+    }
+
+    /// Returns each step's resolved link, with the step's moment and view.
+    #[must_use]
+    pub fn step_links(&self, entry: &Entry) -> Vec<Link> {
+        let link = |step: &Step| {
+            let opened = entry.open(&self.named_link(step)).opened().clone();
+            Link { moment: Some(step.at.as_us()), view: step.view.clone(), ..opened }
+        };
+        self.steps.iter().map(link).collect()
+    }
+
+    /// Returns a warning for each of the story's controls that changes no step's chosen panes.
+    #[must_use]
+    pub fn idle_controls(&self, entries: &[&Entry]) -> Vec<Problem> {
+        let diagram = Link::parse(&self.steps[0].link).0.diagram;
+        let entry = entries.iter().find(|entry| entry.id == diagram);
+        let Some((entry, words)) = entry.zip(self.params.as_deref()) else { return Vec::new() };
+        let warnings = image::idle_controls(entry, &self.step_links(entry), &super::ids_in(words));
+        let hint = |it: &String| Problem::hint(self.line_of("controls"), format!("controls: {it}"));
+        warnings.iter().map(hint).collect()
     }
 
     /// Highlights a step's items. Returns messages about the items that are not shown.

@@ -5,7 +5,7 @@
 
 use super::{Problem, Story, line_at};
 use crate::lessons::Step;
-use figure::names::{Names, is_label_id};
+use figure::names::{Names, is_label_id, items};
 use figure::{Entry, Figure, Frame, image};
 use machine::Time;
 use params::Link;
@@ -76,7 +76,7 @@ fn first_duplicate<'a>(items: &[&'a str]) -> Option<&'a str> {
 impl Story {
     /// Returns each id that has a name, with its name.
     fn named_ids(&self) -> Vec<(&str, &str)> {
-        self.names.split(',').filter_map(|item| item.split_once(':')).collect()
+        items(&self.names).into_iter().filter_map(|item| item.split_once(':')).collect()
     }
 
     /// Returns the warnings about names and questions that need no run.
@@ -84,8 +84,9 @@ impl Story {
         let mut warnings = Vec::new();
         let named = self.named_ids();
         // A numeric id names a written value, and two values may share a name, such as an amount.
-        let non_values =
-            || named.iter().filter(|(id, _)| !id.starts_with(|c: char| c.is_ascii_digit()));
+        // Labels may share a text too, such as the empty one.
+        let may_share = |id: &str| id.starts_with(|c: char| c.is_ascii_digit()) || is_label_id(id);
+        let non_values = || named.iter().filter(|(id, _)| !may_share(id));
         if let Some(name) =
             first_duplicate(&non_values().map(|(_, name)| *name).collect::<Vec<_>>())
         {
@@ -97,7 +98,10 @@ impl Story {
         }
         let has_other_names = |step: &Step| {
             let names = Link::parse(&step.link).0.names;
-            names.split(',').filter_map(|item| item.split_once(':')).any(|it| !named.contains(&it))
+            items(&names)
+                .iter()
+                .filter_map(|item| item.split_once(':'))
+                .any(|it| !named.contains(&it))
         };
         if !named.is_empty()
             && let Some(index) = self.steps.iter().position(has_other_names)
@@ -125,6 +129,7 @@ impl Story {
         // Replay each run with every id renamed to a probe: a private-use character, which no other
         // text contains. An id is used if its probe appears in the output.
         let mut unused: Vec<_> = self.named_ids().into_iter().zip(PRIVATE_USE_START..).collect();
+        unused.retain(|((id, name), _)| !name.is_empty() && !entry.has_retired_label(id));
         for steps in self.steps.chunk_by(|a, b| a.link == b.link) {
             if unused.is_empty() {
                 break;
@@ -136,12 +141,12 @@ impl Story {
             unused.retain(|(_, probe)| !text.contains(*probe));
         }
         let warning = |((id, name), _): ((&str, &str), char)| {
-            let reason = if is_label_id(id) {
-                format!("no step shows the label {id}. It belongs to the pane summary")
-            } else {
-                format!("the run has no {id}. {}", id_advice(id))
-            };
-            let message = format!("names: {name:?} is never used, because {reason}");
+            let never_used = format!("names: {name:?} is never used, because");
+            if is_label_id(id) {
+                let message = format!("{never_used} no step shows the label {id} of the summary");
+                return Problem::hint(self.line_of(id), message);
+            }
+            let message = format!("{never_used} the run has no {id}. {}", id_advice(id));
             Problem::warning(self.line_of(id), message)
         };
         unused.into_iter().map(warning).collect()

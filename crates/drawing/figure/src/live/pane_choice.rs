@@ -141,6 +141,8 @@ impl Figure {
             id: pane.id,
             label: translate(pane.label),
             is_chosen: shown.contains(&pane),
+            controls: self.entry.control_names(pane.controls),
+            moves: pane.moves,
         };
         self.available_panes().into_iter().map(choice).collect()
     }
