@@ -1,10 +1,12 @@
 //! The colours of values. A colour has a meaning within its figure, such as "the newest
 //! value", so the chapter must give a word the same role in all of its figures.
 
+use crate::labels::resting_picture;
 use crate::{compiled, replay};
 use figure::sketch::{Fill, Sketch};
+use figure::{Frame, MAIN_VIEW};
 use params::Link;
-use scene::Color;
+use scene::{Color, Item, Point, Scene, Style};
 use std::collections::BTreeMap;
 
 const WORDS: [&str; 4] = ["tea", "milk", "juice", "water"];
@@ -41,9 +43,9 @@ fn a_named_value_has_one_colour_in_the_whole_chapter() {
             let figure = replay(&address(block));
             let sketch = &figure.sheet().expect(block).runs[0].1;
             let looks = sketch.actors.iter().flat_map(|it| &it.looks).map(|(_, it)| &it.value);
-            // Siblings are all newest values, whatever their words.
+            // Siblings have colours of their own, whatever their words.
             if looks.clone().any(|it| it.text.contains(" | ")) {
-                assert!(looks.clone().all(|it| it.tint.is_none()), "{block}");
+                assert_own_looks(sketch);
                 continue;
             }
             for word in WORDS {
@@ -78,13 +80,25 @@ fn circle_before(sketch: &Sketch, request: usize, node: usize) -> (&str, Fill) {
     (&look.value.text, look.value.fill)
 }
 
+/// Asserts that no two values are filled with the same colour. A circle with siblings is no value.
+#[track_caller]
+fn assert_own_looks(sketch: &Sketch) {
+    let looks = sketch.actors.iter().flat_map(|it| &it.looks).map(|(_, it)| &it.value);
+    let mut owners = BTreeMap::new();
+    for value in looks.filter(|it| it.fill != Fill::Hollow && !it.text.contains(" | ")) {
+        assert_eq!(*owners.entry(value.color() as u8).or_insert(&value.text), &value.text);
+    }
+}
+
 #[test]
 fn siblings_are_newest_values_until_a_write_supersedes_them() {
     let sketch = dynamo("repair=off");
     let circles = [0, 1, 2].map(|node| circle_before(&sketch, 5, node));
     assert_eq!(circles, [("D2", Fill::Hollow), ("D3", Fill::Solid), ("D4", Fill::Solid)]);
-    let mut results = sketch.requests.iter().map(|it| it.result.as_ref().expect("a result"));
-    assert!(results.all(|it| it.color == Color::Blue));
+    assert_own_looks(&sketch);
+    // Only the words about the blue value, D5, are blue.
+    let results = sketch.requests.iter().map(|it| it.result.as_ref().expect("a result").color);
+    assert_eq!(Vec::from_iter(results), [&[Color::Ink; 5][..], &[Color::Blue]].concat());
     for (node, text) in [(1, "D3"), (2, "D4")] {
         let looks = &sketch.actors[node].looks;
         let (_, last) = looks.iter().rfind(|it| it.1.value.text == text).expect("a look");
@@ -93,7 +107,7 @@ fn siblings_are_newest_values_until_a_write_supersedes_them() {
 }
 
 #[test]
-fn two_siblings_look_alike_unless_the_last_writer_wins() {
+fn two_siblings_are_both_solid_unless_the_last_writer_wins() {
     for (keys, first) in [("", Fill::Solid), ("&merge=lww", Fill::Hollow)] {
         let sketch = sketch(&format!(
             "cap?nodes=2&r=1&w=1&detail=brief{keys}; partition A | B; Alice writes milk at A; \
@@ -101,8 +115,54 @@ fn two_siblings_look_alike_unless_the_last_writer_wins() {
         ));
         let circles = [0, 1].map(|node| circle_before(&sketch, 2, node));
         assert_eq!(circles, [("milk", first), ("eggs", Fill::Solid)]);
-        assert!(sketch.actors.iter().flat_map(|it| &it.looks).all(|it| it.1.value.tint.is_none()));
+        assert_own_looks(&sketch);
     }
+}
+
+const SPLIT_BRAIN: &str = "cap?n=3&r=1&w=1&detail=brief; partition A B | C; \
+    Alice writes commit to T1 at A; Bob writes abort to T1 at C; expect B stores commit in T1; \
+    expect C stores abort in T1";
+
+/// Returns the styles of the boxes and circles under the first text that is `word`, lowest first.
+fn styles_under(scene: &Scene, word: &str) -> Vec<Style> {
+    let mut texts = scene.items.iter().filter_map(|item| match item {
+        Item::Text { at, text, .. } if text == word => Some(*at),
+        _ => None,
+    });
+    let under = |at: Point| {
+        Vec::from_iter(scene.items.iter().filter_map(|item| match *item {
+            Item::Rect { rect, style, .. } if rect.contains(at) && rect.w < 120.0 => Some(style),
+            _ => None,
+        }))
+    };
+    under(texts.next().expect(word))
+}
+
+#[test]
+fn the_values_of_a_split_brain_differ_in_every_picture_even_without_colour() {
+    let mut figure = replay(&compiled(SPLIT_BRAIN).link);
+    for id in ["sketch", "sequence"] {
+        let view = figure.entry().view_index(Some(id)).expect(id);
+        let scene = resting_picture(&mut figure, view, 700.0);
+        let [commit, abort] = ["commit", "abort"].map(|word| styles_under(&scene, word));
+        assert_eq!([commit[0].fill, abort[0].fill], [Color::Orange, Color::Blue].map(Some), "{id}");
+        // A ring in the background's colour shows in both themes.
+        let has_ring = |it: &[Style]| it.iter().any(|it| it.stroke == Some(Color::Surface));
+        assert_eq!([has_ring(&commit), has_ring(&abort)], [true, false], "{id}");
+    }
+    // The linked words of a text get these colours.
+    let sheet = figure.sheet().expect("a sketch");
+    assert_eq!(["commit", "abort"].map(|word| sheet.tint_of(word)), [Some(Color::Orange), None]);
+
+    // The main picture and the caption fill only the newest value.
+    figure.seek(figure.end());
+    let chips = Vec::from_iter(figure.report().values.into_iter().map(|it| it.text));
+    assert_eq!(chips, ["T1 = abort"]);
+    let frame = Frame { width: 880.0, height: 480.0, view: MAIN_VIEW, zoom: 1.0 };
+    let mut scene = Scene::default();
+    figure.draw(frame, &mut scene);
+    let is_blue = |word| styles_under(&scene, word).iter().any(|it| it.fill == Some(Color::Blue));
+    assert_eq!(["commit", "abort"].map(is_blue), [false, true]);
 }
 
 #[test]

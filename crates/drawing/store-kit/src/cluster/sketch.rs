@@ -80,7 +80,7 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
         values.stranded = survey.stranded_values(report.servers());
         detail.first_no_op = survey.first_no_op;
         detail.has_conflicting_no_op = survey.has_conflicting_no_op;
-        values.follow(&survey.succession);
+        values.follow(&survey.succession, is_scripted);
         let has_siblings = !survey.succession.concurrent_keys.is_empty();
         let needs_marks = detail.contested_terms != 0 || detail.first_no_op.is_some();
         if needs_commits || needs_marks || has_siblings || !values.stranded.is_empty() {

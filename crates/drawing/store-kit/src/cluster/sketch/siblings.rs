@@ -48,6 +48,8 @@ pub struct Succession {
     pub superseded_at: BTreeMap<Value, Time>,
     /// The registers that have had several newest values at once.
     pub concurrent_keys: BTreeSet<Key>,
+    /// The values that have been among several newest values.
+    pub concurrent_values: BTreeSet<Value>,
 }
 
 impl Succession {
@@ -68,7 +70,10 @@ impl Succession {
                     Time::MAX
                 });
             }
-            self.concurrent_keys.extend((newest.len() > 1).then_some(key));
+            if newest.len() > 1 {
+                self.concurrent_keys.insert(key);
+                self.concurrent_values.extend(newest.iter().map(|it| it.value));
+            }
         }
     }
 }

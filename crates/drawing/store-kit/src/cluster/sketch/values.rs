@@ -8,7 +8,7 @@
 //! pictures. Each is blue until a replica stores a later write, and hollow from then on.
 //!
 //! A register with concurrent values fades too, so that no sibling looks like the winner. Only a
-//! write that has seen a value replaces it there.
+//! write that has seen a value replaces it there. In a script, each of its values has its own colour.
 
 use super::siblings::Succession;
 use crate::cluster::store::{NEVER_WRITTEN, SHOWN_KEY};
@@ -22,6 +22,10 @@ use std::collections::BTreeMap;
 
 /// The colours of a register's values, from the last value backwards. `None` is blue.
 const TINTS: [Option<Color>; 3] = [None, Some(Color::Green), Some(Color::Orange)];
+
+/// The same for a register with siblings. The last two differ the most, also in shades of grey.
+const SIBLING_TINTS: [Option<Color>; 5] =
+    [None, Some(Color::Orange), Some(Color::Green), Some(Color::Purple), Some(Color::Cyan)];
 
 /// The place of a write among the writes to its register.
 #[derive(Clone, Copy)]
@@ -42,6 +46,8 @@ pub struct Values {
     counts: Vec<usize>,
     /// The registers whose values fade.
     fading_keys: Vec<Key>,
+    /// The registers with siblings, if the run is scripted.
+    sibling_keys: Vec<Key>,
     has_initial_write: bool,
     /// The values that a minority stores at the end, and that no server has confirmed. Each copy of
     /// such a value is pale throughout the run.
@@ -82,17 +88,20 @@ impl Values {
                 fading_keys.push(key);
             }
         }
-        Self { positions, counts, fading_keys, has_initial_write, stranded: Vec::new() }
+        let (sibling_keys, stranded) = Default::default();
+        Self { positions, counts, fading_keys, sibling_keys, has_initial_write, stranded }
     }
 
     /// Makes the values of each register with siblings fade when they are superseded.
-    pub fn follow(&mut self, succession: &Succession) {
+    pub fn follow(&mut self, succession: &Succession, is_scripted: bool) {
         self.fading_keys.extend(&succession.concurrent_keys);
+        self.sibling_keys.extend(succession.concurrent_keys.iter().filter(|_| is_scripted));
         for (value, position) in &mut self.positions {
             if succession.concurrent_keys.contains(&position.key)
                 && let Some(at) = succession.superseded_at.get(value)
             {
                 position.replaced_at = *at;
+                position.is_first &= !succession.concurrent_values.contains(value);
             }
         }
     }
@@ -142,11 +151,15 @@ impl Values {
             return sketch::Value::new(text::value_or(value, "\u{2013}"), Fill::Hollow);
         };
         let later = self.counts[usize::from(key)] - rank - 1;
-        let fades = self.fading_keys.contains(&key);
-        if (is_first && later > 0 && !fades) || self.is_initial(value) {
+        let has_siblings = self.sibling_keys.contains(&key);
+        let keeps_color = has_siblings || !self.fading_keys.contains(&key);
+        if (is_first && later > 0 && keeps_color) || self.is_initial(value) {
             return sketch::Value::new(self.word(value), Fill::Hollow);
         }
-        let tint = TINTS.get(later).copied().flatten().filter(|_| !fades);
+        let tint = match has_siblings {
+            true => SIBLING_TINTS[later % SIBLING_TINTS.len()],
+            false => TINTS.get(later).copied().flatten().filter(|_| keeps_color),
+        };
         sketch::Value { tint, ..sketch::Value::new(self.word(value), Fill::Solid) }
     }
 
