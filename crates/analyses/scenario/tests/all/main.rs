@@ -28,6 +28,7 @@ mod states;
 mod stored;
 mod versions;
 mod violations;
+mod waits;
 
 use figure::Figure;
 use params::Link;

@@ -21,6 +21,7 @@ mod reserve;
 mod run_lanes;
 mod scale;
 pub mod styles;
+mod waits;
 
 use super::{LABEL, MARGIN, TITLE};
 use columns::Columns;

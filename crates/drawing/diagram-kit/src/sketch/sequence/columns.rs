@@ -1,6 +1,7 @@
 //! The order of the events of a sheet. Both runs of a pair share their columns.
 
-use super::run_lanes::RunLanes;
+use super::run_lanes::{Change, RunLanes};
+use super::waits::Wait;
 use figure::sketch::{Medium, Sheet, Sketch};
 use machine::Time;
 use std::ops::Range;
@@ -28,8 +29,9 @@ impl Columns {
             (anchor, at - anchors[anchor][run])
         };
         let runs = sheet.runs.iter().zip(lanes_of_runs);
-        let times: Vec<_> =
-            runs.map(|((_, it), run_lanes)| times(it, run_lanes, sheet.end())).collect();
+        let times: Vec<_> = runs
+            .map(|((_, sketch), it)| times(sketch, &it.changes, &it.waits, sheet.end()))
+            .collect();
         let mut places = Vec::new();
         for (run, times) in times.iter().enumerate() {
             places.extend(times.iter().map(|at| place(run, *at)));
@@ -146,9 +148,10 @@ fn anchors(sheet: &Sheet) -> Vec<[Time; 2]> {
     anchors
 }
 
-/// Returns the times of a run's events, in order.
-fn times(sketch: &Sketch, run_lanes: &RunLanes, end: Time) -> Vec<Time> {
-    let mut times: Vec<Time> = run_lanes.changes.iter().map(|change| change.at).collect();
+/// Returns the times of a run's events and of its waits, in order.
+pub fn times(sketch: &Sketch, changes: &[Change], waits: &[Wait], end: Time) -> Vec<Time> {
+    let mut times: Vec<Time> = changes.iter().map(|change| change.at).collect();
+    times.extend(waits.iter().map(|wait| wait.at));
     times.extend(sketch.messages.iter().flat_map(|it| [it.sent, it.ended]));
     times.extend(sketch.requests.iter().map(|it| it.begun));
     times.extend(sketch.requests.iter().filter_map(|it| Some(it.result.as_ref()?.at)));

@@ -182,7 +182,8 @@ impl<'a> Placer<'a> {
         }
     }
 
-    fn add(&mut self, labels: impl IntoIterator<Item = Label>) {
+    /// Adds labels whose places are settled.
+    pub fn add(&mut self, labels: impl IntoIterator<Item = Label>) {
         for mut label in labels {
             label.is_clear &= !label.is_astray;
             self.solids.extend(label.rect);

@@ -39,9 +39,14 @@ impl Painter<'_> {
         let is_shown = |it: &&Label| has_begun && it.since <= self.now && it.from_x <= head;
         let labels = panel.labels.iter().filter(is_shown);
         let gaps: Vec<Rect> = labels.clone().flat_map(Label::outline).copied().collect();
+        let mut lane_gaps = gaps.clone();
+        for &(_, rect) in panel.waits.iter().filter(|(at, _)| *at <= self.now) {
+            scene.rect(self.rect(rect), 3.0, styles::WAIT);
+            lane_gaps.push(rect);
+        }
         for lane in 0..self.run_lanes.lanes.len() {
             self.draw_name(scene, lane);
-            self.draw_lane(scene, lane, &gaps);
+            self.draw_lane(scene, lane, &lane_gaps);
         }
         panel.barriers.iter().for_each(|it| self.draw_barrier(scene, it.line, &gaps));
         panel.arrows.iter().for_each(|arrow| self.draw_arrow(scene, arrow, &gaps));

@@ -30,6 +30,8 @@ pub struct Panel {
     /// The index of each request in its sketch, with its bar.
     pub bars: Vec<(usize, Rect)>,
     pub barriers: Vec<Barrier>,
+    /// The time and the gap of each wait.
+    pub waits: Vec<(Time, Rect)>,
     pub arrows: Vec<Arrow>,
     pub labels: Vec<Label>,
 }
@@ -99,6 +101,8 @@ impl Builder<'_> {
         }
         let arrows = self.arrows(&ends, &barriers);
         let mut placer = Placer::new(&self, solids, &arrows, &barriers);
+        let (waits, durations) = self.waits();
+        placer.add(durations);
         // The most important labels come first, and get the best places.
         for &(index, bar) in &bars {
             placer.place(self.request_label(index), &Subject::Symbol(bar));
@@ -132,7 +136,8 @@ impl Builder<'_> {
         let is_covered =
             |dot: Rect| labels.iter().filter_map(|it| it.rect).any(|it| it.overlaps(dot));
         changes.extend(relays.into_iter().filter(|(_, dot)| !is_covered(*dot)));
-        Panel { axis: self.axis, length: self.length, changes, bars, barriers, arrows, labels }
+        let Self { axis, length, .. } = self;
+        Panel { axis, length, changes, bars, barriers, waits, arrows, labels }
     }
 
     /// Returns the end of a message if it is a *relay*: another message leaves there on the other

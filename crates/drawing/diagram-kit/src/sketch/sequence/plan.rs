@@ -296,6 +296,13 @@ impl<'a> Spacing<'a> {
                 self.columns[index].step = STEP + PAUSE;
             }
         }
+        for wait in &run_lanes.waits {
+            for &actor in &run_lanes.lanes {
+                if let Some(index) = self.touch(run, (actor, wait.at), PAUSE) {
+                    self.columns[index].margin = wait.half_length(self.grid);
+                }
+            }
+        }
     }
 
     fn add_obstacles(&mut self, run: usize, message: &Message) {

@@ -1,6 +1,8 @@
 //! The lanes of one run, and the changes that each lane shows.
 
+use super::columns::times;
 use super::cuts::{self, Order};
+use super::waits::Wait;
 use figure::sketch::{Fill, Log, Look, Sheet, Sketch, Status, Value};
 use i18n::tr;
 use machine::Time;
@@ -48,6 +50,8 @@ pub struct RunLanes {
     pub observers: Vec<usize>,
     /// The changes after the start of the sketch, in order.
     pub changes: Vec<Change>,
+    /// The long periods between two events, in order.
+    pub waits: Vec<Wait>,
 }
 
 impl RunLanes {
@@ -110,7 +114,9 @@ impl RunLanes {
         }
         machine::sort_by_key(&mut changes, |change| change.at);
         changes.chunk_by_mut(|a, b| a.at == b.at).for_each(|it| align_with_fault(sketch, it));
-        Self { order, lanes, observers, changes }
+        let events = times(sketch, &changes, &[], sheet.end());
+        let waits = Wait::between(sketch, events, sheet.chosen_time);
+        Self { order, lanes, observers, changes, waits }
     }
 
     /// Returns the notes for the loose cuts with which a row begins.

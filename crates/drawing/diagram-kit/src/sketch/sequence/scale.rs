@@ -14,7 +14,8 @@ impl Builder<'_> {
             waited += stated_duration(&self.sketch.requests[*index])?;
         }
         let is_mostly_busy = (1..=2 * waited).contains(&span);
-        if ordered.bars.len() < 2 || !ordered.barriers.is_empty() || !is_mostly_busy {
+        let is_unbroken = ordered.barriers.is_empty() && ordered.waits.is_empty();
+        if ordered.bars.len() < 2 || !is_unbroken || !is_mostly_busy {
             return None;
         }
         for (at, x) in &mut self.axis.stops {

@@ -8,6 +8,8 @@ pub const CUT: Style = Style::stroke(Color::Red, 2.0);
 pub const PAUSED: Style = Style::stroke(Color::Red, 3.0).dotted();
 /// The band behind an observer's lane.
 pub const OBSERVER: Style = Style::stroke(Color::Yellow, 11.0).alpha(125);
+/// The gap of a long wait.
+pub const WAIT: Style = Style::fill(Color::Gray).alpha(36);
 /// The bar of a request that has no answer yet.
 pub const PENDING: Style = Style::stroke(Color::Muted, 1.5).filled(Color::Surface);
 

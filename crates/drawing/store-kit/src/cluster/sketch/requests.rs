@@ -11,13 +11,10 @@ use i18n::tr;
 use machine::Time;
 use protocols::store::client::{Op, Outcome, Value};
 use protocols::store::reason::Obstacle;
-use scene::{Color, number};
+use scene::Color;
 
 /// The duration from which a product's sketch states a request's wait, which its bar does not show.
 const LONG_WAIT: Time = Time::s(1);
-
-/// The pause from which a product's sketch states the time that has passed during a partition.
-const LONG_PAUSE: Time = Time::s(10);
 
 /// The wording of one run's requests.
 pub struct Wording<'a> {
@@ -44,33 +41,18 @@ impl Wording<'_> {
         let request = |(index, operation): (usize, &ClientOperation)| {
             let result = operation.ended.filter(|at| *at <= end).map(|at| {
                 let Ended { label, color, .. } = self.ended(operation);
-                RequestResult { at, text: self.with_pause(index, label), color }
+                RequestResult { at, text: label, color }
             });
             Request {
                 target: RunTarget::Operation(index).into(),
                 client: operation.id.client.index(),
                 server: self.report.receiver(operation).index(),
                 begun: operation.invoked,
-                text: self.with_pause(index, self.pending(operation.op)),
+                text: self.pending(operation.op),
                 result,
             }
         };
         begun.enumerate().map(request).collect()
-    }
-
-    /// Adds the long pause before a request to its label. A store can change its behaviour during a
-    /// partition without any visible event, and a sequence has no scale.
-    fn with_pause(&self, index: usize, request: String) -> String {
-        let operations = self.report.operations();
-        let begun = operations[index].invoked;
-        let network = self.report.record.connectivity_at(begun);
-        let previous =
-            operations[..index].last().map_or(Time::ZERO, |it| it.ended.unwrap_or(begun));
-        let pause = begun.saturating_sub(previous.max(network.at));
-        if !self.detail.is_product() || !network.is_partitioned || pause < LONG_PAUSE {
-            return request;
-        }
-        tr!("{seconds}\u{a0}s later, {request}", seconds = number::seconds(pause.as_us(), 0))
     }
 
     fn pending(&self, op: Op) -> String {
