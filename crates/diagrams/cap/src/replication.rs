@@ -124,7 +124,7 @@ impl<'a> ReplicationOutcome<'a> {
         {
             return None;
         }
-        // Until the run is over, the result asks the reader for a read.
+        // Until the run is over, the store's finding describes the latest write.
         let end = at.run.known_end().filter(|end| *end <= now);
         let repair = || snapshot(report).or_else(|| comparison(report));
         let (finding, moment) = match Disruption::of(at) {

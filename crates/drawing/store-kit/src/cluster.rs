@@ -28,6 +28,7 @@ pub mod elections;
 mod episode;
 pub mod explanation;
 mod finding;
+mod latest_write;
 mod forgery;
 mod history;
 mod invariants;

@@ -105,6 +105,21 @@ fn a_single_write_has_a_result_in_every_store() {
     }
 }
 
+#[test]
+fn a_run_without_reads_reports_its_latest_write_before_its_end() {
+    let title_at = |link: &str, ms| {
+        let mut figure = run(link);
+        figure.seek(Time::ms(ms));
+        figure.report().headline.title
+    };
+    let hang = "cap?mode=cp&n=3&pace=manual&part=none&jitter=0&tries=1&timeout=60s&checkquorum=off\
+                &elections=manual&homes=A&len=9s&ev=tA@0.47,qAB@0.6,qAC@0.6,ic1-1@0.6,uAB@7.6,uAC@7.6";
+    assert_eq!(title_at(hang, 4000), "A write is still waiting");
+    let title = title_at(hang, 8000);
+    assert!(title.starts_with("The write took 7"), "{title}");
+    assert_eq!(title_at(&format!("{hang},ic1-0@8.5"), 8000), "Waiting for a read");
+}
+
 const RAFT: &str = "cap?mode=cp&n=3&pace=manual&part=none&jitter=0&values=ordered&tries=1&timeout=60s&elections=manual&homes=A.B&len=1s";
 
 #[test]

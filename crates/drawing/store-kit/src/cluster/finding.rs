@@ -7,7 +7,7 @@ use super::explanation::explain_failure;
 use super::record::{Failure, StoreEvent};
 use super::report::ClusterReport;
 use super::store::ObservableStore;
-use super::text;
+use super::{latest_write, text};
 use figure::{Explanation, Headline, Reason, Tone, sentences};
 use i18n::tr;
 use machine::{NodeSet, Time};
@@ -148,7 +148,8 @@ impl StoreFinding {
                     .plainly(tr!("No read was stale"))
             }
             Self::ReadLost(_) => untested(Tone::Measured, tr!("The read got no answer")),
-            Self::NoRead => untested(Tone::Waiting, tr!("Waiting for a read")),
+            Self::NoRead => latest_write::headline(report)
+                .unwrap_or_else(|| untested(Tone::Waiting, tr!("Waiting for a read"))),
             Self::Unchecked => untested(Tone::Waiting, tr!("No result yet")),
         };
         headline.explained_by(linearizable.id)
