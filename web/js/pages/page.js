@@ -18,6 +18,7 @@ import {
   trusted,
 } from "../figure/shell.js";
 import { restored } from "./appended.js";
+import { nameScenario } from "./scenario-heading.js";
 import { site } from "../site/addresses.js";
 import { tr } from "../i18n.js";
 import { Link } from "../link.js";
@@ -101,6 +102,7 @@ function start({ figure, script }) {
   const chosen = page && visit?.type === "navigate";
   if (chosen && choosesRun(figure)) figure.markTouched();
   controls(figure);
+  if (page && figure.player && !storyIn(location.hash)) nameScenario(figure);
   const story = page ? followStories(figure, script) : undefined;
   if (!page && figure.player) script.showAsFront(figure);
   if (figure.player) cover(figure, story);
