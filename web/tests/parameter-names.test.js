@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { wordsIn } from "../js/element/attributes.js";
 import { nearest } from "../js/element/nearest.js";
-import { keysNamed, unknownParameter } from "../js/element/parameter-names.js";
+import { keysNamed, ownLabels, unknownParameter } from "../js/element/parameter-names.js";
 import { withParamWords } from "../js/story/story-html.js";
 
 /** @type {any[]} some parameters, each with its value */
@@ -15,6 +16,14 @@ const SCHEMA = { specs: SPECS, controls: ["mode", "lat", "d"], slider_names: { s
 
 test("a slider name stands for its keys, and any other word for itself", () => {
   assert.deepEqual(keysNamed(SCHEMA, ["mode", "slowness", "constructor"]), ["mode", "lat", "d", "constructor"]);
+});
+
+test("a label follows its word, and ends at the next comma", () => {
+  const text = "seed mode:Our <b>choice</b>: A or B , slowness : Distance to the replica,other:";
+  assert.deepEqual(wordsIn(text), ["seed", "mode", "slowness", "other"]);
+  const distance = "Distance to the replica";
+  assert.deepEqual(Object.fromEntries(ownLabels(SCHEMA, text)), { mode: "Our <b>choice</b>: A or B", lat: distance, d: distance });
+  assert.equal(ownLabels(SCHEMA, "mode: ,seed").size, 0);
 });
 
 test("an exported story keeps a control whose key is hidden by a slider name", () => {

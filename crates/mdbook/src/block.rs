@@ -331,9 +331,11 @@ impl BlockOption {
         BlockError::new(self.line, message)
     }
 
-    /// Returns the ids in a value that is a list. The value `none` is an empty list.
+    /// Returns the ids in a value that is a list. The value `none` is an empty list. In `params`, a
+    /// colon after an id starts its label, which ends at the next comma.
     pub fn ids(&self) -> impl Iterator<Item = &str> {
-        self.value.split([',', ' ']).filter(|id| !["", "none"].contains(id))
+        let items = self.value.split(',').map(|item| item.split_once(':').map_or(item, |it| it.0));
+        items.flat_map(|item| item.split(' ')).filter(|id| !["", "none"].contains(id))
     }
 }
 

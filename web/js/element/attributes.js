@@ -70,6 +70,9 @@ export const isSmall = (el) => isOn(el, "bare") || PARTS.some((name) => el.hasAt
  */
 export const controlsOf = (el) => wordsOf(el, "params") ?? (isSmall(el) ? [] : null);
 
+/** @param {Element} el an element, for which true is returned if its attributes name a control or an action */
+export const namesControls = (el) => ["params", "actions"].some((name) => wordsOf(el, name)?.length);
+
 /**
  * Returns true if the element draws two runs in one sketch.
  * @param {Element} el
@@ -86,10 +89,11 @@ export const hasTwoFigures = (el) => el.hasAttribute("against") && !isObserved(e
 export const isBare = (el) => isOn(el, "bare") && !hasTwoFigures(el);
 
 /**
- * Returns the words in an attribute's value, or null if there is no value. `none` is the empty list.
+ * Returns the words in an attribute's value, or null if there is no value. `none` is the empty list. In `params`, a
+ * colon after a word starts its label, which ends at the next comma.
  * @param {string | null | undefined} value
  */
-export const wordsIn = (value) => value?.split(/[\s,]+/).filter((word) => word && word !== "none") ?? null;
+export const wordsIn = (value) => value?.split(/:[^,]*|[\s,]+/).filter((word) => word && word !== "none") ?? null;
 
 /** @param {Element} el @param {string} name */
 export const wordsOf = (el, name) => wordsIn(el.getAttribute(name));

@@ -114,7 +114,7 @@ export class Narration {
     this.#figures[0].useLanguage();
     const sources = this.#sources();
     const { parts } = sources;
-    if (parts.controls) parts.controls = keysNamed(this.#figures[0].entry, parts.controls.split(/[\s,]+/)).join();
+    if (parts.controls) parts.controls = keysNamed(this.#figures[0].entry, parts.controls.split(/:[^,]*|[\s,]+/).filter(Boolean)).join();
     const results = await Promise.allSettled([this.#updateStory(sources), this.#updateProse(sources)]);
     this.#figures[0].useLanguage();
     const stray = sources.hasStrayStep

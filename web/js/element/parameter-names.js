@@ -16,6 +16,16 @@ import { tr } from "../i18n.js";
 export const keysNamed = ({ slider_names: names }, words) => words.flatMap((word) => (Object.hasOwn(names, word) ? names[word] : [word]));
 
 /**
+ * Returns the author's labels by their parameters' keys.
+ * @param {Pick<Schema, "slider_names">} schema
+ * @param {string} text the attribute `params`, such as `mode,latency:Distance to the replica`
+ */
+export function ownLabels(schema, text) {
+  const items = [...text.matchAll(/([^\s,:]+)\s*:\s*([^,]*[^\s,])/g)];
+  return new Map(items.flatMap(([, word, label]) => keysNamed(schema, [word]).map((key) => [key, label])));
+}
+
+/**
  * Returns the parameters whose controls apply to a run.
  * @param {Pick<Schema, "specs">} schema
  * @param {Value[]} values

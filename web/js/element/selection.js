@@ -4,7 +4,7 @@ import { ACTION_IDS, DRAW, namedActions } from "./actions.js";
 import { controlsOf, isBare, isOn, isSmall, wordsIn, wordsOf } from "./attributes.js";
 import { goalMistakes } from "./goal.js";
 import { nearest } from "./nearest.js";
-import { keysNamed, unknownParameter } from "./parameter-names.js";
+import { keysNamed, ownLabels, unknownParameter } from "./parameter-names.js";
 import { readRanges } from "./ranges.js";
 import { selectLanguage, tr } from "../i18n.js";
 
@@ -52,6 +52,7 @@ export class Selection {
       issues.push(...this.#unknownWords());
       this.#selectControls(controls ?? []);
     } else if (controls) this.#promoteControls(controls);
+    this.#renameControls(ownLabels(figure.entry, this.#host.getAttribute("params") ?? ""));
     if (goal) figure.results.update(0);
     issues.push(...goalMistakes(figure, goal));
     if (verdicts) this.#selectVerdicts(verdicts);
@@ -107,6 +108,18 @@ export class Selection {
     // eslint-disable-next-line messages/no-bare-text -- These are class names.
     this.#set(controls.el, "className", `${controls.el.className} params`);
     this.#set(controls.el, "hidden", !rows.length);
+  }
+
+  /** @param {Map<string, string>} labels the author's labels, by their parameters' keys */
+  #renameControls(labels) {
+    selectLanguage(this.#figure.language);
+    for (const row of this.#figure.controls.rows) {
+      const label = labels.get(row.spec.id);
+      if (!label) continue;
+      this.#set(row.label.firstChild, "data", label);
+      this.#set(row.label, "dir", "auto");
+      if (row.range) this.#set(row.range.nextSibling, "ariaLabel", tr("{label}, typed", { label }));
+    }
   }
 
   /** @param {string} text the attribute `ranges`, whose mistakes are returned */

@@ -64,6 +64,18 @@ fn a_message_that_stops_the_build_calls_nothing_ignored() {
 }
 
 #[test]
+fn a_control_can_have_the_authors_label() {
+    let block = |params: &str| build(&format!("cap\nbare\nparams = \"{params}\""));
+    let html = block("mode, latency: <b>Distance</b> to the replica,loss").expect("valid labels");
+    let attribute = " params=\"mode, latency: &lt;b&gt;Distance&lt;/b&gt; to the replica,loss\"";
+    assert!(html.contains(attribute), "{html}");
+    for (params, unknown) in [("lta:Distance", "lta"), ("lat:Distance, oneway", "oneway")] {
+        let message = block(params).expect_err(params);
+        assert!(message.contains(unknown), "{message}");
+    }
+}
+
+#[test]
 fn params_and_ranges_take_the_slider_names() {
     for (link, range) in [
         ("cap", "latency:10ms..200ms"),
