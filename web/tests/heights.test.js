@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { viewOf } from "../js/element/attributes.js";
-import { heightAt } from "../js/element/heights.js";
+import { controlsHeight, heightAt } from "../js/element/heights.js";
 import { EXAMPLES, SKETCHES, STACKS } from "../js/element/sketch-sizes.js";
 
 const table = readFileSync(new URL("../../tests/sketch-heights.tsv", import.meta.url), "utf8").trim();
@@ -69,4 +69,14 @@ test("a bare figure reserves the height of its default panes, or else that of on
   const plain = reserved({ src: "other", view: null });
   assert.deepEqual(reserved({ src: `${id}?v=2`, view: null }), [narrow, Math.max(wide, plain[1])]);
   for (const src of [`${id}?panes=summary`, `${id}?v=2&${when[0]}=other`]) assert.deepEqual(reserved({ src, view: null }), plain, src);
+});
+
+test("a bare figure reserves one row for up to three controls, and stacks them on a phone", () => {
+  const rows = (attributes, width) => /(\d+)\*.* (\d+)px\)$/.exec(controlsHeight(element({ src: "cap", view: "main", ...attributes }), width)).slice(1).join();
+  const params = "mode,lat:Distance to the replica,loss";
+  assert.deepEqual([rows({ params }, 700), rows({ params }, 500), rows({ params }, 360)], ["1,24", "2,48", "4,72"]);
+  assert.equal(rows({ params, transport: "play" }, 700), "2,24");
+  assert.equal(rows({ params, view: "sketch" }, 700), "2,24");
+  assert.deepEqual([rows({ actions: "heal" }, 700), rows({ actions: "heal" }, 360)], ["1,24", "2,0"]);
+  assert.equal(rows({ params: "none" }, 360), "1,0");
 });

@@ -123,7 +123,7 @@ fn the_author_chooses_the_time_controls_and_they_keep_clear_of_the_picture() {
     step(&browser, "figure.transport = 'play'", &format!("{count} === 1"));
     let has_height = format!("{count} === 3 && figure.offsetHeight === {height}");
     step(&browser, "figure.transport = null", &has_height);
-    // Neither the time strip nor Reset touches the picture, whose labels reach its lower edge.
+    // Neither the time controls nor Reset touch the picture, whose labels reach its lower edge.
     let clears = |css: &str, gap: u8| {
         let rect = |css: &str| format!("shown('{css}')[0]?.getBoundingClientRect()");
         format!("{}?.top >= {}.bottom + {gap}", rect(css), rect(".area"))

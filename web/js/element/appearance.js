@@ -1,11 +1,11 @@
 // Sets the classes and the attributes inside the element by which its style sheets select, and its accessible name.
 
-import { hasTwoFigures, isBare, isObserved, isOn, isSmall, performs, transportOf, viewOf, wordsOf, writtenKey } from "./attributes.js";
-import { controlRows, heightAt, isSized, isTall, sequencePoster, WIDTHS } from "./heights.js";
+import { hasTwoFigures, isBare, isObserved, isOn, isSmall, namesControls, performs, transportOf, writtenKey } from "./attributes.js";
+import { controlsHeight, heightAt, isSized, isTall, sequencePoster, WIDTHS } from "./heights.js";
 import { STEP_PICTURE } from "./markup.js";
 import { hasStory, stepElements } from "./story-source.js";
 import { backgroundBehind, isAutoDark, isOnDark } from "./surroundings.js";
-import { isSketchView, LEVEL } from "../figure/sketch-views.js";
+import { LEVEL } from "../figure/sketch-views.js";
 import { tr } from "../i18n.js";
 
 /**
@@ -16,12 +16,10 @@ export function applyLayoutClasses(element, { classList, dataset, style }) {
   const illustrated = stepElements(element).some((step) => step.querySelector(STEP_PICTURE));
   classList.toggle("small", isSmall(element));
   classList.toggle("bare", isBare(element));
-  const hasOwnControls = ["params", "actions", "verdicts"].some((name) => wordsOf(element, name)?.length);
-  classList.toggle("time-strip", hasOwnControls && transportOf(element) === "quiet");
-  classList.toggle("spaced", hasOwnControls && isSketchView(viewOf(element)));
+  const isControlled = classList.toggle("controlled", namesControls(element));
   const replacesCaption = isOn(element, "live-caption") && element.querySelector(":scope>[slot=caption]");
   const hasSentence = Boolean(replacesCaption || (performs(element) && writtenKey(element, "scenario")));
-  const isAdjustable = !isBare(element) || ["params", "actions"].some((name) => wordsOf(element, name)?.length);
+  const isAdjustable = !isBare(element) || isControlled;
   classList.toggle("live-caption", hasSentence && isAdjustable);
   const hasOnlyLegend = replacesCaption && element.querySelector(":scope>[slot=caption] [data-outcome]:empty");
   classList.toggle("spare-line", isAdjustable && (element.hasAttribute("goal") || Boolean(hasOnlyLegend)));
@@ -33,8 +31,7 @@ export function applyLayoutClasses(element, { classList, dataset, style }) {
   classList.toggle("guided", hasStory(element));
   classList.toggle("illustrated", illustrated);
   for (const width of WIDTHS) style.setProperty(`--high-${width}`, `${heightAt(element, width)}px`);
-  style.setProperty("--further-controls", String(Math.max(0, (wordsOf(element, "params")?.length ?? 0) - 1)));
-  style.setProperty("--rows", String(controlRows(element)));
+  for (const width of WIDTHS) style.setProperty(`--bar-${width}`, controlsHeight(element, width));
   for (const [name, width] of Object.entries({ "--narrow-poster": 0, "--wide-poster": LEVEL })) {
     const posterWidth = sequencePoster(element, width)?.width;
     style.setProperty(name, posterWidth ? `${posterWidth}px` : "none");

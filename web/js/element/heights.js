@@ -41,6 +41,9 @@ const LOG = 37;
 /** The smallest height of a bare picture that is not a sketch. css/bare.css has the same number. */
 const BARE_PICTURE = 340;
 
+/** The height of a control's label in a bare figure. css/bare.css has the same number. */
+const LABEL = 24;
+
 /** The most by which js/figure/panes.js raises a tall picture, so that the chosen panes need no tabs. */
 const PANES_EXCESS = 30;
 
@@ -176,13 +179,18 @@ function bareHeight(el, width) {
 }
 
 /**
- * Returns the number of rows that a bare figure reserves for its controls. Only a sketch's controls share one row,
- * and markup.js gives them more on a phone.
+ * Returns the CSS length that a bare figure reserves for its rows of controls, as css/bare.css lays them out.
  * @param {Element} el
+ * @param {number} width
  */
-export function controlRows(el) {
-  if (isSketchView(viewOf(el) ?? (layoutKey(el, "panes") ? undefined : "sketch"))) return 1;
-  return Math.max(1, (wordsOf(el, "params")?.length ?? 0) + (wordsOf(el, "transport")?.length ? 1 : 0));
+export function controlsHeight(el, width) {
+  const [params, actions, transport] = ["params", "actions", "transport"].map((name) => wordsOf(el, name)?.length ?? 0);
+  const columns = at(width, [1, 2, 3, 3, 3]);
+  const labelled = Math.ceil((columns > 1 ? params || Math.sign(actions) : params) / columns);
+  // A time slider has its own row. On a phone, so have the actions and "Copy link".
+  const time = transport || isSketchView(viewOf(el)) ? 1 : 0;
+  const plain = params || actions ? time + (columns > 1 ? 0 : Math.sign(actions) + 1) : 1;
+  return `calc(${labelled + plain}*(var(--button) + 4px) + ${labelled * LABEL}px)`;
 }
 
 /** @param {Element} el @param {number} width */

@@ -56,19 +56,17 @@ const BASE_STYLE = [
   ".root{--if-dark:initial}@media screen{.root[data-theme=dark]{--if-dark: }}",
   ".root.guided{--guide:130px}",
   "@container (min-width:620px){.root{--foot:30px}.root.guided{--guide:160px}}",
-  ...WIDTHS.map((width) => `@container (min-width:${width}px){.root{--high:var(--high-${width})}}`),
+  ...WIDTHS.map((width) => `@container (min-width:${width}px){.root{--high:var(--high-${width});--bar:var(--bar-${width})}}`),
   // A figure with open controls has a caption whether or not it has a story.
   ".root.small,.root.two{--foot:0px}.root.open:not(.small){--guide:0px}",
   "figcaption{box-sizing:border-box;font-size:14px;line-height:1.4;padding-top:4px}.small>figcaption{min-height:40px}",
+  // "Copy link" is below the link to the full page.
+  ".small.controlled>figcaption{min-height:48px}",
   // The link to the full page will share the caption's line, and must not make the caption wrap differently.
   ".root.small:not(.bare,.two){grid-template-columns:minmax(0,1fr) minmax(124px,auto)}.small>figcaption{grid-column:1}",
   // The `--high` of a bare figure is that of its picture, and `--bar` is the height of its rows of controls.
-  ".root.bare{--button:30px;--gap:0px;--more:0px;--bar:calc(var(--rows)*(var(--button) + 4px) + var(--gap) + var(--more));--foot:var(--bar)}",
+  ".root.bare{--button:30px;--foot:var(--bar)}",
   "@media (pointer:coarse){.root.bare{--button:44px}}",
-  // Two sliders do not fit side by side on a phone.
-  "@container (max-width:419.98px){.root.bare.sized{--more:calc(var(--further-controls)*42px)}}",
-  // The labels of a sketch reach its lower edge, so the gap keeps the time strip and Reset away from them.
-  ".root.bare.spaced{--gap:12px}",
   ".bare>.body{grid-row:1}.root.bare>figcaption{min-height:0;text-align:center}.bare .coming .stand{min-height:0;margin-bottom:var(--bar)}.bare .blank{min-height:0;border:0}",
   // The figure's own sentence may be longer than the caption that it replaces.
   "@media screen{.root.root.live-caption>figcaption{min-height:calc(2.8em + 4px)}",

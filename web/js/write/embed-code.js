@@ -11,12 +11,13 @@ import { escaped, literal, pageCode, quoted } from "../story/story-html.js";
 export const BEFORE_SCRIPT = [
   "@media screen and (scripting:enabled){",
   "bivalent-figure[bare]:not(:defined):has(>picture){display:grid;grid-template:auto minmax(var(--text,0),auto)/100%;",
-  'font:14px/1.4 var(--bivalent-font,"Liberation Sans",Arial,system-ui,sans-serif);text-align:center;--bar:38px;--lines:2.8em;',
-  '&:is([params],[actions]){--gap:12px;&:is([live-caption]:has(>[slot=caption]),[src*="scenario="]){--text:var(--lines)}}',
-  "&>picture{padding-bottom:calc(var(--bar) + var(--gap,0px) + var(--more,0px))}",
+  'font:14px/1.4 var(--bivalent-font,"Liberation Sans",Arial,system-ui,sans-serif);text-align:center;--row:34px;--lines:2.8em;',
+  '&:is([params],[actions]){--more:calc(var(--row) + 24px);&[src*="panes="]{--time:0px}',
+  '&:is([live-caption]:has(>[slot=caption]),[src*="scenario="]){--text:var(--lines)}}',
+  "&>picture{padding-bottom:calc(4px + var(--time,var(--row)) + var(--more,0px))}",
   "&>[slot=instruction]{display:block;visibility:hidden}",
-  "@media (pointer:coarse){--bar:52px}",
-  '@media (max-width:450px){&[params*=","]{--more:42px}}',
+  "@media (pointer:coarse){--row:48px}",
+  '@media (max-width:510px){&[actions]{--more:calc(2*var(--row))}&[params]{--more:calc(2*var(--row) + 24px)}&[params*=","]{--more:calc(3*var(--row) + 48px)}}',
   "@media (max-width:480px){--lines:4.2em}}}",
   "@media print{bivalent-figure:not(:defined,[hidden],:has(>[slot=steps])){display:block;break-inside:avoid}}",
 ].join("");
