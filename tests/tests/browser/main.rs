@@ -6,6 +6,7 @@
 
 mod accessibility;
 mod bivalence;
+mod book_controls;
 mod book_copy;
 mod books;
 mod cap;

@@ -1,8 +1,10 @@
 // The additions to a figure that is embedded: its CSS parts, and the row of buttons under its caption.
 
+import { makeCopyLink } from "./copy-link.js";
+import { addressOf } from "./figure-address.js";
 import { lineIcon, make } from "./markup.js";
 import { Link } from "../link.js";
-import { hasWholeSite } from "../site/addresses.js";
+import { hasWholeSite, isPartial } from "../site/addresses.js";
 import { tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -28,16 +30,18 @@ export function exposeParts({ stage, panel, transport, guide }) {
  * @param {Figure} figure
  * @param {import("./reset.js").Reset} reset
  * @param {() => void} toggleControls
+ * @param {string} source the author's link
  * @returns {HTMLElement}
  */
-export function makeFooter(figure, reset, toggleControls) {
+export function makeFooter(figure, reset, toggleControls, source) {
   const props = { className: "foot", part: "foot", dir: "ltr", lang: figure.root.lang };
   const controls = make("button", { type: "button", onclick: toggleControls }, tr("Controls"));
   // css/reset.css explains how Reset and the link share this space.
   const corner = make("span", { className: "foot-end" }, reset.announcement.el, reset.button);
   // Among the actions, Undo would change the figure's height after every first move of a control.
   figure.texts?.then(() => figure.notes && figure.replay.isAllowed && corner.prepend(figure.notes.edits.button)).catch(() => {});
-  if (!hasWholeSite) return make("div", props, controls, figure.voice.el, corner);
+  // An offline file has no address that others could open.
+  if (!hasWholeSite) return make("div", props, controls, figure.voice.el, corner, isPartial ? makeCopyLink(() => addressOf(figure, source)) : "");
   const share = make("button", { type: "button", onclick: () => figure.share() }, tr("Share", {}, "button"));
   const label = (corner.dataset.label = tr("Open the full page"));
   const page = make("a", { target: "_blank", rel: "noopener", title: label, ariaLabel: label });
@@ -58,5 +62,6 @@ export function makeFooter(figure, reset, toggleControls) {
   update(false);
   for (const type of ["report", "storylink"]) figure.addEventListener(type, () => figure.player && update(!figure.playing));
   page.addEventListener("click", () => update(true));
-  return make("div", props, controls, share, figure.voice.el, corner);
+  const copy = makeCopyLink(() => (update(!figure.playing), page.href));
+  return make("div", props, controls, share, figure.voice.el, corner, copy);
 }
