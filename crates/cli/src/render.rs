@@ -1,10 +1,11 @@
-//! `bivalent render`: draws a run at a given time as SVG or PNG, or animates it as a GIF.
+//! `bivalent render`: draws a run at a given time as SVG, PDF or PNG, or animates it as a GIF.
 //!
 //! A *figure* is a diagram opened with a link's settings. It draws its run at the *playhead*, the
 //! time that `seek` sets.
 
 pub mod gif;
 pub mod options;
+mod pdf;
 mod sketch;
 
 use crate::{ExitStatus, open, parsers, terminal};
@@ -24,7 +25,7 @@ use sketch::PairArgs;
 use std::io::Write;
 use std::path::Path;
 
-/// Render a diagram as an SVG or PNG image, or as an animated GIF
+/// Render a diagram as an SVG, PDF or PNG image, or as an animated GIF
 #[derive(clap::Args)]
 #[command(after_help = NOTES)]
 pub struct Args {
@@ -46,8 +47,8 @@ pub struct Args {
     /// span, multiplied by the zoom in the link
     #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = parsers::duration, allow_hyphen_values = true)]
     from: Option<Time>,
-    /// The output file, whose name must end in .svg, .png or .gif; - writes SVG
-    /// to standard output
+    /// The output file, whose name must end in .svg, .pdf, .png or .gif; - writes
+    /// SVG to standard output
     #[arg(short = 'o', verbatim_doc_comment, long = "output", value_name = "FILE", default_value = "-", value_parser = parse_file_name)]
     file: String,
     #[command(flatten)]
@@ -62,7 +63,8 @@ includes the address of the site. For two runs, it replays the first.
 
 An explicit height is exact, apart from --legend. Panes that do not fit are stacked, or scaled down
 if the height is explicit. With --theme auto, an SVG is light in Typst, librsvg and LibreOffice.
-A PNG uses built-in fonts, except for letters outside Latin and Greek.
+A PDF is a vector picture for LaTeX. A PDF or PNG uses built-in fonts, except for letters outside
+Latin and Greek.
 
 A GIF opens on the moment that makes the run's point, and then plays the run with its narration as
 captions. It plays the whole run, or the part that starts at --from and ends at --at. A GIF of
@@ -70,6 +72,7 @@ a sketch or a sequence has no captions, and plays one loop of a repeating figure
 
 Examples:
   bivalent render cap --no-link -o cap.png --scale 2
+  bivalent render 'quorums?panes=summary' --no-link -o quorums.pdf
   bivalent render cap --lang zh-Hans -o cap.png
   bivalent render 'modes?panes=summary' --size 360 -o modes.svg
   bivalent render 'cap?mode=cp&lat=120ms' -o cap.svg
@@ -77,10 +80,19 @@ Examples:
   bivalent render cap --view lanes --from 1s --at 1.5s --legend --no-link -o lanes.svg
   bivalent render cap --view cluster --size 640x360 --theme dark -o - > cluster.svg";
 
+/// The format of a static image.
+#[derive(Clone, Copy)]
+pub enum Format {
+    Svg,
+    Pdf,
+    /// A PNG with this number of pixels per CSS pixel.
+    Png(f32),
+}
+
 /// Renders the image and writes it to a file or to standard output.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let is_gif = args.file.ends_with(".gif");
-    let png_scale = if is_gif { None } else { args.png_scale()? };
+    let format = if is_gif { None } else { Some(args.format()?) };
     let locale = args.picture.locale(Some("en"))?;
     let link = &on_start(&args.link, args.opening);
     let policy = open::Policy::of(&args.link);
@@ -122,9 +134,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         if is_sketch && let Err(reason) = figure.sheet() {
             bail!("{reason}");
         }
-        if is_gif {
-            return args.animation(figure, &options, &mut rasterizer);
-        }
+        let Some(format) = format else { return args.animation(figure, &options, &mut rasterizer) };
         let outcome = || figure.cycle(view).time_after(u32::MAX);
         let time = args
             .outcome
@@ -133,7 +143,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
             .or(link_time)
             .or_else(|| is_sketch.then(outcome));
         figure.seek(time.unwrap_or_else(|| lessons::opening_time(&figure)));
-        args.static_image(&mut figure, options, png_scale, &mut rasterizer)
+        args.static_image(&mut figure, options, format, &mut rasterizer)
     })?;
     if args.file == "-" {
         out.write_all(&picture)?;
@@ -173,27 +183,27 @@ impl Args {
         !self.picture.has_height() && figure.entry().is_sketch(options.view)
     }
 
-    /// PNG pixels per CSS pixel, or `None` if the output is SVG.
-    fn png_scale(&self) -> Result<Option<f32>> {
+    /// Returns the format of a static image, which the file's name selects.
+    fn format(&self) -> Result<Format> {
         if !self.file.ends_with(".png") {
             ensure!(
                 self.picture.scale.is_none(),
                 "--scale applies only to PNG and GIF output; give -o a file name that ends in .png \
                  or .gif"
             );
-            return Ok(None);
+            return Ok(if self.file.ends_with(".pdf") { Format::Pdf } else { Format::Svg });
         }
         let scale = self.picture.scale.unwrap_or(1.0);
         check_pixels(self.picture.print_options(figure::MAIN_VIEW, "").size, scale)?;
-        Ok(Some(scale))
+        Ok(Format::Png(scale))
     }
 
-    /// Draws the figure at its playhead: as a PNG if there is a `png_scale`, and otherwise as SVG.
+    /// Draws the figure at its playhead.
     fn static_image(
         &self,
         figure: &mut Figure,
         mut options: PrintOptions,
-        png_scale: Option<f32>,
+        format: Format,
         rasterizer: &mut Rasterizer,
     ) -> Result<Vec<u8>> {
         if let Some(from) = self.from {
@@ -207,7 +217,7 @@ impl Args {
         let replay_url = options.replay_url(figure, &self.link);
         options.link = (!self.picture.no_link).then(|| replay_url.clone());
         if self.fits_sketch(figure, &options) {
-            fit_height(figure, &mut options, png_scale);
+            fit_height(figure, &mut options, format);
         } else if self.picture.has_only_width() {
             options.size.1 -= image::print_scene(figure, &options).spare_height.floor();
         }
@@ -216,7 +226,7 @@ impl Args {
         for warning in figure.cut_labels(&scene) {
             terminal::print_stderr(&format!("warning: {}\n", warning.message));
         }
-        encode(figure, &options, png_scale, &replay_url, rasterizer)
+        encode(figure, &options, format, &replay_url, rasterizer)
     }
 
     /// Returns a GIF of the run from `--from` to `--at`.
@@ -251,9 +261,9 @@ impl Args {
 }
 
 /// Makes a picture as high as its whole run, unless its PNG would then be too large.
-pub fn fit_height(figure: &mut Figure, options: &mut PrintOptions, png_scale: Option<f32>) {
+pub fn fit_height(figure: &mut Figure, options: &mut PrintOptions, format: Format) {
     options.fit_height(figure);
-    if let Some(scale) = png_scale {
+    if let Format::Png(scale) = format {
         let scene = image::print_scene(figure, options);
         if check_pixels((scene.width, scene.height), scale).is_err() {
             options.fit_page_height(figure);
@@ -269,26 +279,32 @@ pub fn make_room(figure: &mut Figure, options: &mut PrintOptions) {
     }
 }
 
-/// Draws a PNG with `description` in its metadata if there is a `png_scale`, and otherwise an SVG.
-/// Fails if the PNG would be too large, which depends on the legend.
+/// Draws a static image. A PDF or a PNG has `description` in its metadata.
+/// Fails if a PNG would be too large, which depends on the legend.
 pub fn encode(
     figure: &mut Figure,
     options: &PrintOptions,
-    png_scale: Option<f32>,
+    format: Format,
     description: &str,
     rasterizer: &mut Rasterizer,
 ) -> Result<Vec<u8>> {
-    let Some(scale) = png_scale else {
-        return Ok(rasterizer.svg_file(image::render_print(figure, options)));
-    };
-    let scene = image::print_scene(figure, options);
-    check_pixels((scene.width, scene.height), scale)?;
-    rasterizer.png(&image::render_print(figure, options), scale, description)
+    let svg = image::render_print(figure, options);
+    match format {
+        Format::Svg => Ok(rasterizer.svg_file(svg)),
+        Format::Pdf => pdf::encode(&rasterizer.lay_out(&svg)?, description),
+        Format::Png(scale) => {
+            let scene = image::print_scene(figure, options);
+            check_pixels((scene.width, scene.height), scale)?;
+            rasterizer.png(&svg, scale, description)
+        }
+    }
 }
 
 fn parse_file_name(name: &str) -> Result<String> {
-    if name != "-" && ![".svg", ".png", ".gif"].iter().any(|extension| name.ends_with(extension)) {
-        bail!("expected a file name that ends in .svg, .png or .gif, or - for standard output");
+    if name != "-" && ![".svg", ".pdf", ".png", ".gif"].iter().any(|it| name.ends_with(it)) {
+        bail!(
+            "expected a file name that ends in .svg, .pdf, .png or .gif, or - for standard output"
+        );
     }
     Ok(name.to_owned())
 }

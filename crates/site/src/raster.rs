@@ -104,6 +104,14 @@ impl Rasterizer {
         Ok(file)
     }
 
+    /// Parses `svg`, and sets its text in the fonts that a PNG would use.
+    ///
+    /// # Errors
+    /// Fails if `svg` is invalid.
+    pub fn lay_out(&mut self, svg: &str) -> Result<resvg::usvg::Tree> {
+        self.fonts.lay_out(svg)
+    }
+
     /// Renders an animated PNG (APNG).
     ///
     /// # Errors

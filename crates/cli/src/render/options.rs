@@ -13,7 +13,7 @@ use svg::Coloring;
 #[derive(clap::Args)]
 pub struct PictureArgs {
     /// The colour theme: light, dark or auto. With auto, an SVG follows the
-    /// reader's system setting and a PNG or GIF is light
+    /// reader's system setting and the other formats are light
     #[arg(long, verbatim_doc_comment, hide_possible_values = true, default_value = "auto", value_parser = parsers::one_of(&THEMES))]
     theme: Coloring,
     /// Image size in CSS pixels, from 160x120 to 8192x8192, or a width alone
@@ -169,8 +169,8 @@ pub fn warn_of_missing_characters(rasterizer: &Rasterizer) {
     }
     if !characters.is_empty() {
         terminal::print_stderr(&format!(
-            "warning: these letters appear as boxes in PNG and GIF files: {}\nInstall a font that \
-             has them, or use SVG, which is drawn with the reader's fonts.\n",
+            "warning: these letters appear as boxes in PDF, PNG and GIF files: {}\nInstall a font \
+             that has them, or use SVG, which is drawn with the reader's fonts.\n",
             characters.join(" ")
         ));
     }

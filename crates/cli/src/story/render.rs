@@ -6,7 +6,7 @@
 use super::StoryFile;
 use crate::render::gif::{Gif, frames};
 use crate::render::options::{PictureArgs, check_frame_pixels, warn_of_missing_characters};
-use crate::render::{encode, fit_height, make_room};
+use crate::render::{Format, encode, fit_height, make_room};
 use crate::{ExitStatus, parsers};
 use anyhow::{Context, Result, anyhow, ensure};
 use catalogue::ENTRIES;
@@ -55,6 +55,9 @@ pub struct Args {
     /// Write the steps as PNG instead of SVG
     #[arg(long)]
     png: bool,
+    /// Write the steps as vector PDF for LaTeX, instead of SVG
+    #[arg(long, conflicts_with = "png")]
+    pdf: bool,
     /// Write the animation as a GIF for slides, which plays every step with its
     /// caption, highlights and question
     #[arg(long, verbatim_doc_comment, conflicts_with_all = ["from", "to", "no_animation"])]
@@ -86,12 +89,17 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     story.locale = chosen.or(story.locale);
     args.apply_view(&mut story)?;
     let mut rasterizer = Rasterizer::new(story.locale.as_ref().map(|it| it.tag.as_str()));
+    let (format, extension) = match (args.png, args.pdf) {
+        (true, _) => (Format::Png(args.picture.scale.unwrap_or(PNG_SCALE)), "png"),
+        (_, true) => (Format::Pdf, "pdf"),
+        _ => (Format::Svg, "svg"),
+    };
     let mut step_pictures = Vec::new();
-    let draw = |step: ReachedStep<'_>| step_pictures.push(args.step_picture(step, &mut rasterizer));
+    let draw =
+        |it: ReachedStep<'_>| step_pictures.push(args.step_picture(it, format, &mut rasterizer));
     let outcome = args.source.play(&story, draw)?;
     let stem = args.source.stem(&story);
     let mut outputs = Vec::new();
-    let extension = if args.png { "png" } else { "svg" };
     for (number, picture) in (1..).zip(step_pictures) {
         outputs.push((format!("{stem}-{number}.{extension}"), picture?));
     }
@@ -129,6 +137,7 @@ impl Args {
     fn step_picture(
         &self,
         ReachedStep { step, figure, view, .. }: ReachedStep<'_>,
+        format: Format,
         rasterizer: &mut Rasterizer,
     ) -> Result<Vec<u8>> {
         // The result may be the answer to the step's question.
@@ -136,12 +145,11 @@ impl Args {
         let mut options =
             PrintOptions { has_title, ..self.picture.print_options(view, &step.link) };
         options.link = self.picture.with_link.then(|| options.replay_url(figure, &step.link));
-        let png_scale = self.png.then_some(self.picture.scale.unwrap_or(PNG_SCALE));
         if !self.picture.has_height() && figure.entry().is_sequence(view) {
-            fit_height(figure, &mut options, png_scale);
+            fit_height(figure, &mut options, format);
         }
         make_room(figure, &mut options);
-        encode(figure, &options, png_scale, &step.caption, rasterizer)
+        encode(figure, &options, format, &step.caption, rasterizer)
     }
 
     /// Returns the captioned animation of all steps.

@@ -30,6 +30,7 @@ mod reference;
 mod released_stories;
 mod released_translations;
 mod render;
+mod render_pdf;
 mod render_print;
 mod render_sketch;
 mod render_slides;

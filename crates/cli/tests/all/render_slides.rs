@@ -208,6 +208,7 @@ fn letters_without_a_font_are_reported() {
     };
     let png = warning("x.png");
     assert!(png.contains("PNG and GIF files: 京 東\n") && png.contains("use SVG"), "{png}");
+    assert_eq!(warning("x.pdf"), png);
     assert_eq!(warning("x.svg"), "");
 }
 

@@ -139,6 +139,17 @@ fn every_kind_of_event_in_the_manual_can_be_expected() {
 }
 
 #[test]
+fn render_writes_the_steps_as_pdf_on_request() {
+    let dir = folder("story-render-pdf");
+    let (status, out, errors) = story(&dir, manual_story(), &["render", "--pdf", "--no-animation"]);
+    assert_eq!((status, &*errors, out.lines().count()), (0, "", 3));
+    let picture = fs::read(dir.join("raft-3.pdf")).expect("a picture");
+    assert!(picture.starts_with(b"%PDF-"));
+    let (status, _, errors) = story(&dir, manual_story(), &["render", "--pdf", "--png"]);
+    assert!(status != 0 && errors.contains("cannot be used with"), "{errors}");
+}
+
+#[test]
 #[ignore = "slow: cargo xtask test"]
 fn render_writes_a_picture_of_each_step_and_an_animation() {
     let dir = folder("story-render");
