@@ -27,6 +27,8 @@ pub const PANES: &[Pane] = &[
     TIMELINE,
     Pane {
         is_default: false,
+        controls: &["mode", "lat", "loss"],
+        moves: false,
         ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 286.0)).about(tr!(
             const "A partition forces a choice between consistency (CP) and availability (AP). \
                    Each choice shows the outcomes of its own run."

@@ -1,15 +1,30 @@
 //! The outcomes of a run's requests so far on each side of its partitions, in words for the summary.
 
+use figure::panes::Label;
 use i18n::tr;
 use protocols::store::client::{Op, Outcome};
-use scene::{Color, number};
+use scene::{Color, Scene, number};
 use store_kit::cluster::client_box::ClientBox;
 use store_kit::cluster::{ClientOperation, ClusterReport};
+
+/// The names of the sides of a partition, and of a cluster without one.
+pub const SIDES: [Label; 5] = [
+    Label { id: "majority", text: tr!(const "Majority") },
+    Label { id: "minority", text: tr!(const "Minority") },
+    Label { id: "one-side", text: tr!(const "One side") },
+    Label { id: "rest", text: tr!(const "The rest") },
+    Label { id: "no-partition", text: tr!(const "No partition") },
+];
+/// The outcomes of a refused read and of a refused write.
+pub const REFUSED: [Label; 2] = [
+    Label { id: "read-refused", text: tr!(const "read refused") },
+    Label { id: "write-refused", text: tr!(const "write refused") },
+];
 
 /// The outcome of the requests on one side of a partition, or of all requests if there are no sides.
 pub struct SideOutcome {
     /// The name of the side.
-    pub side: &'static str,
+    pub side: String,
     /// The outcome, such as "got 1: stale" or "3 failed".
     pub result: String,
     /// A shorter wording of the outcome, which may be empty.
@@ -22,15 +37,16 @@ pub struct SideOutcome {
 
 /// Returns the outcomes on the largest side and on the other sides. A run whose replicas are never
 /// divided has one outcome.
-pub fn outcomes(report: &ClusterReport<'_>) -> Vec<SideOutcome> {
+pub fn outcomes(report: &ClusterReport<'_>, scene: &Scene) -> Vec<SideOutcome> {
     let changes = &report.record.connectivity_changes;
     let requests =
         report.operations().iter().filter(|it| !it.is_initial && it.invoked <= report.now);
     let divisions = || changes.iter().map(|it| &it.components).filter(|sides| sides.len() > 1);
+    let [majority, minority, one, rest, whole] = SIDES.map(|it| it.shown(scene));
     if divisions().next().is_none() {
         let name =
-            if report.was_partitioned() { tr!("Partial partition") } else { tr!("No partition") };
-        return vec![describe(report, name, &requests.collect::<Vec<_>>())];
+            if report.was_partitioned() { tr!("Partial partition").to_owned() } else { whole };
+        return vec![describe(report, name, &requests.collect::<Vec<_>>(), scene)];
     }
     let (mut largest, mut others) = (Vec::new(), Vec::new());
     for request in requests {
@@ -40,20 +56,20 @@ pub fn outcomes(report: &ClusterReport<'_>) -> Vec<SideOutcome> {
         }
     }
     let servers = usize::from(report.names.servers);
-    let [first, second] = if divisions().all(|sides| 2 * sides[0].len() > servers) {
-        [tr!("Majority"), tr!("Minority")]
-    } else {
-        let has_two = divisions().all(|sides| sides.len() == 2);
-        [tr!("One side"), if has_two { tr!("Other side") } else { tr!("Other sides") }]
-    };
-    vec![describe(report, first, &largest), describe(report, second, &others)]
+    let has_majority = divisions().all(|sides| 2 * sides[0].len() > servers);
+    let [first, second] = if has_majority { [majority, minority] } else { [one, rest] };
+    vec![describe(report, first, &largest, scene), describe(report, second, &others, scene)]
 }
 
 fn describe(
     report: &ClusterReport<'_>,
-    side: &'static str,
+    side: String,
     requests: &[&ClientOperation],
+    scene: &Scene,
 ) -> SideOutcome {
+    if let [request] = requests {
+        return describe_request(report, side, request, scene);
+    }
     let plain = |result: String, color, detail| SideOutcome {
         side,
         result,
@@ -62,9 +78,7 @@ fn describe(
         detail,
     };
     let count = requests.len();
-    if let [request] = requests {
-        return describe_request(report, side, request);
-    } else if count == 0 {
+    if count == 0 {
         let has_later = report.operations().last().is_some_and(|it| it.invoked > report.now);
         let result = if has_later { tr!("no requests yet") } else { tr!("no requests") };
         return plain(result.to_owned(), Color::Muted, String::new());
@@ -90,8 +104,9 @@ fn describe(
 /// Describes one request in the words that its client shows when the request ends.
 fn describe_request(
     report: &ClusterReport<'_>,
-    side: &'static str,
+    side: String,
     request: &ClientOperation,
+    scene: &Scene,
 ) -> SideOutcome {
     let (all, ended) = (report.operations(), request.ended.filter(|at| *at <= report.now));
     let until = all.iter().position(|it| it.id == request.id).map_or(0, |index| index + 1);
@@ -100,9 +115,12 @@ fn describe_request(
     let duration = ended.map(|at| number::duration((at - request.invoked).as_us()));
     let detail = duration.map_or_default(|duration| tr!("after {duration}"));
     // The summary does not show the request itself.
-    let (result, short_result) = match (request.ended_by(report.now), request.op) {
-        (Some(Outcome::Refused), Op::Read(_)) => (tr!("read refused").to_owned(), result),
-        (Some(Outcome::Refused), Op::Write(..)) => (tr!("write refused").to_owned(), result),
+    let refusal = &REFUSED[usize::from(matches!(request.op, Op::Write(..)))];
+    let (result, short_result) = match request.ended_by(report.now) {
+        Some(Outcome::Refused) if refusal.renamed(scene).is_none() => {
+            (refusal.shown(scene), result)
+        }
+        Some(Outcome::Refused) => (refusal.shown(scene), String::new()),
         _ => (result, short_result),
     };
     SideOutcome { side, result, short_result, color, detail }

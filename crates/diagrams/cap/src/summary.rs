@@ -1,13 +1,11 @@
 //! The summary: a partition that nobody chooses, and below it the two choices with their outcomes.
 
 use super::params::Mode;
-use super::sides::{self, SideOutcome};
+use super::sides::{self, REFUSED, SIDES, SideOutcome};
 use super::target::CapTarget;
 use diagram_kit::cast;
 use diagram_kit::parts::text::attributes;
-use diagram_kit::summary::{
-    self, CORNER_RADIUS, draw_box, draw_label, mark_this_run, this_run_size,
-};
+use diagram_kit::summary::{self, CORNER_RADIUS, draw_box, draw_label, draw_name_and_note};
 use figure::panes::Label;
 use i18n::tr;
 use scene::layout::Span::{Fixed, Share};
@@ -16,17 +14,23 @@ use store_kit::cluster::{ClusterReport, draw_fault_note};
 
 const PARTITION: Label = Label { id: "partition", text: tr!(const "A partition happens") };
 const FORCED: Label = Label { id: "partition-note", text: tr!(const "It is not a choice.") };
-const CP: Label = Label { id: "cp", text: tr!(const "Consistency (CP)") };
-const CP_RULE: Label =
-    Label { id: "cp-rule", text: tr!(const "Never stale, but a minority refuses") };
-const CP_PRODUCTS: Label = Label { id: "cp-products", text: tr!(const "Spanner, etcd") };
-const AP: Label = Label { id: "ap", text: tr!(const "Availability (AP)") };
-const AP_RULE: Label = Label { id: "ap-rule", text: tr!(const "Always answers, but may be stale") };
-const AP_PRODUCTS: Label = Label { id: "ap-products", text: tr!(const "Dynamo, Cassandra at ONE") };
+/// The name of the consistent choice, its rule and its products.
+const CP: [Label; 3] = [
+    Label { id: "cp", text: tr!(const "Consistency (CP)") },
+    Label { id: "cp-rule", text: tr!(const "Never stale, but a minority refuses") },
+    Label { id: "cp-products", text: tr!(const "Spanner, etcd") },
+];
+const AP: [Label; 3] = [
+    Label { id: "ap", text: tr!(const "Availability (AP)") },
+    Label { id: "ap-rule", text: tr!(const "Live replicas answer, but may be stale") },
+    Label { id: "ap-products", text: tr!(const "Dynamo, Cassandra at ONE") },
+];
 
 /// The labels that an author can rename.
-pub const LABELS: &[Label] =
-    &[PARTITION, FORCED, CP, CP_RULE, CP_PRODUCTS, AP, AP_RULE, AP_PRODUCTS];
+pub const LABELS: &[Label] = &[
+    PARTITION, FORCED, CP[0], CP[1], CP[2], AP[0], AP[1], AP[2], SIDES[0], SIDES[1], SIDES[2],
+    SIDES[3], SIDES[4], REFUSED[0], REFUSED[1],
+];
 
 /// The smallest width of a card in which the sides of the partition are next to each other.
 const WIDE_CARD_MIN: f32 = 250.0;
@@ -44,23 +48,13 @@ pub fn draw(chosen: Mode, reports: [Option<ClusterReport<'_>>; 2], scene: &mut S
         area.rows([Fixed(cause_height), Fixed((area.h * 0.12).max(30.0)), Share(1.0)], 0.0);
     let cause = Rect::around(top.center(), (area.w * 0.22).clamp(150.0, 175.0), top.h / 2.0);
     draw_box(scene, cause, Color::Red);
-    let (name, note) = cause.inset(6.0, 3.0).split_top(cause.h / 2.0 - 1.0);
-    draw_label(
-        scene,
-        if FORCED.is_hidden(scene) { cause } else { name },
-        (&PARTITION, &[]),
-        text.heading,
-    );
-    draw_label(scene, note, (&FORCED, &[]), text.label);
+    draw_name_and_note(scene, cause.inset(6.0, 2.0), &PARTITION, &FORCED);
     for (index, (mode, report)) in [Mode::Cp, Mode::Ap].into_iter().zip(reports).enumerate() {
         let zone = zones.column(index, 2, (area.w * 0.04).min(32.0));
-        let (mark_width, mark_height) = this_run_size(scene);
         draw_branch(scene, Point::new(top.center().x, top.bottom()), zone);
         draw_zone(scene, zone, mode, report.as_ref());
         if mode == chosen {
-            let inset = mark_width / 2.0 + 6.0;
-            let x = if index == 0 { zone.x + inset } else { zone.right() - inset };
-            mark_this_run(scene, Point::new(x, zone.y - mark_height * 0.2));
+            summary::outline_choice(scene, zone, CORNER_RADIUS);
         }
     }
 }
@@ -75,10 +69,8 @@ fn draw_branch(scene: &mut Scene, start: Point, zone: Rect) {
 }
 
 fn draw_zone(scene: &mut Scene, zone: Rect, mode: Mode, report: Option<&ClusterReport<'_>>) {
-    let (color, [name, rule, products]) = match mode {
-        Mode::Cp => (Color::Blue, [CP, CP_RULE, CP_PRODUCTS]),
-        Mode::Ap => (Color::Green, [AP, AP_RULE, AP_PRODUCTS]),
-    };
+    let (color, [name, rule, products]) =
+        if mode == Mode::Cp { (Color::Blue, CP) } else { (Color::Green, AP) };
     draw_box(scene, zone, color);
     let (text, padding) = (scene.typography(), (zone.w * 0.045).min(18.0));
     let (inner, line) =
@@ -106,7 +98,7 @@ fn draw_zone(scene: &mut Scene, zone: Rect, mode: Mode, report: Option<&ClusterR
     let fewer: &[&str] = if mode == Mode::Ap { &[tr!("Cassandra at ONE")] } else { &[] };
     draw_label(scene, products_room, (&products, fewer), text.label);
     scene.rect(card, CORNER_RADIUS - 3.0, Style::fill(Color::Surface));
-    let outcomes = report.map_or_default(sides::outcomes);
+    let outcomes = report.map_or_default(|report| sides::outcomes(report, scene));
     draw_card(scene, card, &outcomes, text);
     let mut parts = vec![name.shown(scene)];
     parts.extend(
@@ -140,7 +132,7 @@ fn draw_card(scene: &mut Scene, card: Rect, outcomes: &[SideOutcome], text: Typo
         let height = cell.h.min(rows as f32 * (line + 6.0));
         let room = Rect::around(cell.center(), cell.w / 2.0, height / 2.0);
         let lines = [
-            ([outcome.side, ""], text.label),
+            ([&*outcome.side, ""], text.label),
             ([&outcome.result, &outcome.short_result], text.heading.color(outcome.color)),
             ([&outcome.detail, ""], text.note),
         ];

@@ -7,7 +7,7 @@ use crate::helpers::{texts, word_count};
 use crate::lessons;
 use figure::Figure;
 use machine::Time;
-use scene::{Item, Rect, Scene};
+use scene::{Color, Item, Rect, Scene, Style};
 use scene_checks::Legibility;
 
 const DESKTOP: (f32, f32) = (866.0, 460.0);
@@ -55,10 +55,11 @@ fn each_zone_has_the_outcomes_of_its_own_run_and_the_chosen_one_is_marked() {
             "Availability (AP), Majority: wrote 2, Minority: got 1: stale",
         ];
         assert_eq!(zones(&mut figure), expected, "{mode}");
+        figure.set_controls(&["mode"]);
         let scene = summary(&mut figure, DESKTOP);
         let zone = area_of(&scene, &format!("zone:{mode}"));
-        let is_mark = |item: &Item| matches!(item, Item::Text { at, text, .. } if text == "this run" && zone.distance(*at) < 5.0);
-        assert!(scene.items.iter().any(is_mark), "{mode}");
+        let mark = Item::Rect { rect: zone, radius: 10.0, style: Style::stroke(Color::Ink, 2.5) };
+        assert!(scene.items.contains(&mark), "{mode}");
     }
 }
 
@@ -101,7 +102,7 @@ fn the_summary_claims_only_what_a_run_has() {
     for (query, expected) in [
         ("part=none&mode=cp", "No partition: "),
         ("part=bridge", "Partial partition: "),
-        ("nodes=2&pace=manual", "One side: no requests, Other side: no requests"),
+        ("nodes=2&pace=manual", "One side: no requests, The rest: no requests"),
         ("pace=manual&clients=2&homes=ends&ev=ic1-1@1.2", "Minority: no requests"),
     ] {
         let zones = zones(&mut run(&format!("cap?{query}")));
