@@ -7,7 +7,7 @@
 use super::class::{self, DuringPartition, Otherwise, PC_EL, PacelcClass};
 use super::meter::Quantity;
 use super::params::Settings;
-use super::questions::draw_letter;
+use super::questions::draw_letters;
 use super::requests::Tally;
 use super::target::PacelcTarget;
 use database_models::Product;
@@ -46,6 +46,15 @@ const PC_EL_CAVEAT: &str = tr!(
     const "With low latency (EL), a read can be stale at any time. PC means only that a partition \
            does not weaken consistency further."
 );
+
+/// The titles of a leaf whose run does not fully keep its promise.
+pub const LIMITS: [Label; 5] = [
+    Label { id: "bounded", text: tr!(const "Bounded staleness") },
+    Label { id: "consistent-writes", text: tr!(const "Consistent writes") },
+    Label { id: "not-consistent", text: tr!(const "Not consistent") },
+    Label { id: "partly-available", text: tr!(const "Partly available") },
+    Label { id: "not-available", text: tr!(const "Not available") },
+];
 
 const EXAMPLES: &str = tr!(const "Example products");
 
@@ -105,6 +114,8 @@ pub const PANES: &[Pane] = &[
     ALL[3].pane(tr!(const "Without a partition, the consistent store waits for distant replicas.")),
     Pane {
         is_default: false,
+        controls: &["p", "e", "scale"],
+        moves: false,
         ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 280.0)).about(tr!(
             const "The decision tree asks whether there is a partition, and then what the store \
                    gives up. Each leaf has an outcome and example products."
@@ -181,7 +192,7 @@ impl Card {
         settings: &Settings,
         scene: &mut Scene,
     ) {
-        let [long, short] = match self.names(settings) {
+        let [long, short] = match self.names(settings).0 {
             // The numbers of this card are not the product's.
             names if is_in_tree && settings.has_product() && !self.is_chosen() => {
                 names.map(|name| tr!("{name} (generic)"))
@@ -190,7 +201,7 @@ impl Card {
             _ => self.titles(false, settings),
         };
         if is_in_tree {
-            let (size, renamed) = (style.font.size + 5.0, self.leaf.title.renamed(scene));
+            let (size, renamed) = (style.font.size + 5.0, self.label(settings).renamed(scene));
             let mut width = text_width(renamed.unwrap_or(&long), style.font);
             // A title that wraps stays in the middle, together with its letter.
             if width + size + 7.0 > room.w && room.h >= 2.0 * style.font.line_height() {
@@ -198,11 +209,12 @@ impl Card {
             }
             let whole = room.centered(room.w.min(width + size + 7.0), room.h);
             let letter = self.leaf.id[1..].to_ascii_uppercase();
-            draw_letter(whole.split_left(size).0.center(), size, &letter, self.is_chosen(), scene);
+            let square = whole.split_left(size).0.centered(size, size);
+            draw_letters(square, &letter, self.is_chosen(), scene);
             (room, style) = (whole.split_left(size + 6.0).1, style.anchor(Anchor::Start));
         }
         let wordings = [&long, &short, class::name(self.class)];
-        draw_wordings(scene, room, (&self.leaf.title, &wordings), style);
+        draw_wordings(scene, room, (self.label(settings), &wordings), style);
     }
 
     /// Returns the long and the short name of the choice, with its own letters if `is_half`, and
@@ -213,7 +225,7 @@ impl Card {
             Some((_, second)) => second,
             None => class::name(self.class),
         };
-        self.names(settings).map(|name| tr!("{name} ({class})"))
+        self.names(settings).0.map(|name| tr!("{name} ({class})"))
     }
 
     /// Adds the card's hit region, whose name ends with the sentence about its `latest` request.
@@ -288,20 +300,29 @@ impl Card {
         self.leaf.partitioned && self.class == PC_EL && is_generic
     }
 
-    /// Returns the long and the short name of the choice. Neither claims more than the meters show.
-    fn names(&self, settings: &Settings) -> [&'static str; 2] {
+    /// Returns the label by which an author replaces the card's present title.
+    pub fn label(&self, settings: &Settings) -> &'static Label {
+        self.names(settings).1
+    }
+
+    /// Returns the long and the short name of the choice, and their label. None of them claims more
+    /// than the meters show.
+    fn names(&self, settings: &Settings) -> ([&'static str; 2], &'static Label) {
         let Tally { requests, failed, stale, .. } = self.tally;
-        match (self.leaf.consistent, self.leaf.partitioned) {
-            (true, true) if settings.is_short() && stale == 0 => [tr!("Consistent"); 2],
-            (true, _) if self.is_bounded(settings) => class::store_names(Setup::Bounded),
-            (true, _) if self.class == PC_EL => [tr!("Consistent writes"); 2],
-            (true, _) if stale > 0 => [tr!("Not consistent"), tr!("Inconsistent")],
-            (true, _) => [tr!("Consistent"); 2],
-            (false, true) if failed == 0 => [tr!("Available"); 2],
-            (false, true) if failed < requests => [tr!("Partly available"), tr!("Partly up")],
-            (false, true) => [tr!("Not available"), tr!("Down")],
-            (false, false) => [tr!("Low latency"); 2],
-        }
+        let [bounded, writes, inconsistent, partly, down] = &LIMITS;
+        let kept = |name| ([name; 2], &self.leaf.title);
+        let (label, short) = match (self.leaf.consistent, self.leaf.partitioned) {
+            (true, true) if settings.is_short() && stale == 0 => return kept(tr!("Consistent")),
+            (true, _) if self.is_bounded(settings) => (bounded, tr!("store" => "Bounded")),
+            (true, _) if self.class == PC_EL => (writes, translate(writes.text)),
+            (true, _) if stale > 0 => (inconsistent, tr!("Inconsistent")),
+            (true, _) => return kept(tr!("Consistent")),
+            (false, true) if failed == 0 => return kept(tr!("Available")),
+            (false, true) if failed < requests => (partly, tr!("Partly up")),
+            (false, true) => (down, tr!("Down")),
+            (false, false) => return kept(tr!("Low latency")),
+        };
+        ([translate(label.text), short], label)
     }
 
     /// Returns the card's title with the values of its meters.

@@ -29,7 +29,7 @@ pub struct Questions<'a> {
     pub area: Rect,
     /// The height of a question.
     pub height: f32,
-    /// True in the summary, which has its letters in words, and does not mark the chosen arrows.
+    /// True in the summary, which has its letters in words, and may not mark the choice.
     pub is_summary: bool,
 }
 
@@ -46,7 +46,8 @@ impl Questions<'_> {
         self.draw_root(questions, scene);
         for (index, leaf) in leaves.iter().enumerate() {
             let (question, tip) = (questions[index / 2], Point::new(leaf.center().x, leaf.y));
-            let is_dark = self.is_summary || self.tree.leaf_runs.is_chosen(index);
+            let is_dark =
+                self.is_summary && !scene.marks_choice || self.tree.leaf_runs.is_chosen(index);
             let side = question.nearest(Point { y, ..tip });
             // An arrow leaves the tip of its question if it has room, and otherwise the lower edge.
             if (side.x - tip.x).abs() >= 10.0 {
@@ -77,7 +78,12 @@ impl Questions<'_> {
             let (mut wording, mut gap) = (translate(label.text), 6.0);
             if !self.is_summary {
                 let size = text.font.size + 7.0;
-                draw_letter(corner, size, if is_left { "P" } else { "E" }, true, scene);
+                draw_letters(
+                    Rect::around(corner, size / 2.0, size / 2.0),
+                    if is_left { "P" } else { "E" },
+                    true,
+                    scene,
+                );
                 wording = if is_left { tr!("Yes") } else { tr!("Else") };
                 gap += size / 2.0;
             }
@@ -91,14 +97,14 @@ impl Questions<'_> {
     }
 }
 
-/// Draws one letter of the name on a square, so that it does not look like a replica. The letters
+/// Draws letters of the name on a rectangle, so that they do not look like a replica. The letters
 /// of the reader's class are dark.
-pub fn draw_letter(center: Point, size: f32, letter: &str, is_dark: bool, scene: &mut Scene) {
+pub fn draw_letters(area: Rect, letters: &str, is_dark: bool, scene: &mut Scene) {
     let (fill, ink) =
         if is_dark { (Color::Ink, Color::Surface) } else { (Color::Line, Color::Ink) };
-    scene.rect(Rect::around(center, size / 2.0, size / 2.0), 4.0, Style::fill(fill));
-    let style = TextStyle::new((size - 7.0).max(13.0)).middle().bold();
-    scene.text_middle(center, letter, style.color(ink));
+    scene.rect(area, 4.0, Style::fill(fill));
+    let style = TextStyle::new((area.h - 7.0).max(13.0)).middle().bold();
+    scene.text_middle(area.center(), letters, style.color(ink));
 }
 
 fn draw_question(area: Rect, label: &Label, scene: &mut Scene) {
@@ -107,7 +113,8 @@ fn draw_question(area: Rect, label: &Label, scene: &mut Scene) {
     draw_label(scene, area.inset(area.h * 0.28, 0.0), (label, &[]), style);
 }
 
-fn draw_arrow(line: &[Point], is_dark: bool, scene: &mut Scene) {
+/// Draws an arrow through the points of `line`.
+pub fn draw_arrow(line: &[Point], is_dark: bool, scene: &mut Scene) {
     let [ref first @ .., from, tip] = *line else { return };
     let shaft = first.iter().copied().chain([from, tip.toward(from, 6.0)]);
     let color = if is_dark { Color::Ink } else { Color::Line };

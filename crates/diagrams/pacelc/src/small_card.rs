@@ -1,6 +1,7 @@
 //! Draws a leaf that shows only its outcome: one that is not chosen, or any leaf of the summary.
 
 use super::annotations::duration;
+use super::class::{PA_EC, PC_EC};
 use super::layout::typography;
 use super::leaf::{self, Card};
 use super::meter::Quantity;
@@ -104,7 +105,15 @@ pub fn draw_outcome(
         (false, Some(exchange)) => {
             let ClientBox { activity: [long, _], color } = moment.outcome(&exchange.request);
             let took = duration(&exchange.request, index / 2, moment.time);
-            draw_result(area, (&long, took.as_deref().as_slice()), style.color(color), scene);
+            // The choice for partitions selects the store, and so changes this time too.
+            let is_generic = !card.is_chosen() || tree.at.params.values.is_generic();
+            let explained = took.as_ref().filter(|_| is_generic).map(|time| match card.class {
+                PC_EC => tr!("{time} via leader"),
+                PA_EC => tr!("{time} via quorum"),
+                _ => time.clone(),
+            });
+            let details: Vec<&str> = explained.iter().chain(&took).map(String::as_str).collect();
+            draw_result(area, (&long, &details), style.color(color), scene);
         }
         _ => draw_result(area, (NO_RESULT, &[]), style, scene),
     }

@@ -9,11 +9,12 @@ use super::followed::is_read;
 use super::leaf::{self, Card, Source};
 use super::leaf_runs::LeafRuns;
 use super::moment::Moment;
-use super::questions::{Questions, draw_decision};
+use super::questions::{QUESTIONS, Questions, draw_decision};
 use super::requests::{Request, Tally};
 use super::{small_card, summary};
 use diagram_kit::cast::{self, Fill, Status};
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
+use diagram_kit::summary::draw_label;
 use figure::LegendSymbol;
 use figure::panes::SUMMARY;
 use i18n::tr;
@@ -82,17 +83,22 @@ impl Tree<'_> {
         });
     }
 
-    /// Draws the questions above the leaves. A narrow tree has only the first question.
+    /// Draws the questions above the leaves. A narrow tree has the second ones as headings.
     fn draw_tree(&self, cards: &[Card; 4], area: Rect, scene: &mut Scene) {
         let is_wide = area.w >= WIDE;
         let height = if is_wide { (area.h * 0.07).clamp(24.0, 34.0) } else { 24.0 };
-        let (top, rest) = area.split_top(height * if is_wide { 3.3 } else { 1.6 });
+        let (top, rest) = area.split_top(height * if is_wide { 3.3 } else { 1.25 });
         let branches = [0, 1].map(|it| rest.column(it, 2, if is_wide { 22.0 } else { 8.0 }));
-        let leaves = [0, 1, 2, 3].map(|it| self.place(it, branches[it / 2], is_wide));
+        let parts = branches.map(|it| it.split_top(if is_wide { 0.0 } else { 19.0 }));
+        let leaves = [0, 1, 2, 3].map(|it| self.place(it, parts[it / 2].1, is_wide));
         let questions = Questions { tree: self, area: top, height, is_summary: false };
-        match is_wide {
-            true => questions.draw(leaves, scene),
-            false => questions.draw_root(branches, scene),
+        if is_wide {
+            questions.draw(leaves, scene);
+        } else {
+            questions.draw_root(branches, scene);
+            for ((heading, _), label) in parts.iter().zip(&QUESTIONS) {
+                draw_label(scene, *heading, (label, &[]), scene.typography().label.bold());
+            }
         }
         for (index, card) in cards.iter().enumerate() {
             match card.is_chosen() {
@@ -100,7 +106,7 @@ impl Tree<'_> {
                 false => small_card::draw(self, (index, card), leaves[index], scene),
             }
         }
-        for (_, branch) in branches.iter().enumerate().filter(|it| self.is_waiting(it.0)) {
+        for (_, (_, branch)) in parts.iter().enumerate().filter(|it| self.is_waiting(it.0)) {
             scene.rect(branch.inset(-1.0, -1.0), 0.0, VEIL);
         }
     }

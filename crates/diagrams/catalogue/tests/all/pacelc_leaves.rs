@@ -183,13 +183,25 @@ fn the_consistent_leaf_says_why_the_choice_for_partitions_changes_its_time() {
 }
 
 #[test]
-fn the_summary_alone_has_the_outcomes_and_marks_the_two_choices() {
+fn the_summary_alone_has_the_outcomes_and_names_the_class_only_beside_a_control() {
     let mut figure = after_change("pacelc", "scale", "200");
     figure.set_panes("summary").expect("a pane");
     assert_eq!(outcomes(&mut figure), "got 1: stale, refused, got 1: stale, got 2");
     let texts = picture(&mut figure, "tree");
     assert!(texts.contains("192 ms") && texts.contains("Cassandra"), "{texts}");
-    assert_eq!(texts.matches("this run").count(), 2);
+    assert!(!texts.contains("PC/EC"), "{texts}");
+    figure.set_controls(&["p", "e"]);
+    assert!(picture(&mut figure, "tree").contains("PC/EC"));
+}
+
+#[test]
+fn the_summary_says_why_the_choice_for_partitions_changes_the_consistent_read() {
+    for (choice, time) in [("consistent", "96 ms via leader"), ("available", "70 ms via quorum")] {
+        let mut figure = after_change("pacelc", "p", choice);
+        figure.set_panes("summary").expect("a pane");
+        let texts = crate::helpers::texts(&draw(&mut figure, 0, SIZES[0])).join(" ");
+        assert!(texts.contains(time), "{texts}");
+    }
 }
 
 #[test]
@@ -202,6 +214,10 @@ fn a_phone_shows_the_whole_tree_with_its_values() {
     };
     let scene = draw(&mut figure, 0, SIZES[2]);
     assert_eq!(["1", "wrote 2", "got 1: stale"].map(|it| count(it, &scene)), [1, 2, 2]);
+    assert_eq!(
+        ["Available or consistent?", "Fast or consistent?"].map(|it| count(it, &scene)),
+        [1, 1]
+    );
 }
 
 #[test]
