@@ -12,7 +12,9 @@ pub const PANES: &[Pane] = &[
         .about(tr!(const "A write and a read each gather their quorum from a row of replicas.")),
     Pane {
         is_default: false,
-        ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 200.0))
+        controls: &["w", "r", "n"],
+        moves: false,
+        ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 270.0))
             .about(tr!(const "A write quorum and a read quorum overlap, or miss each other."))
     },
 ];

@@ -1,90 +1,119 @@
-//! The summary: the run's two quorums and their overlap. The replicas are sorted by their quorums,
+//! The summary: the run's two quorums, their overlap and their outcomes. The replicas are sorted by their quorums,
 //! so that each quorum is one region.
 
 use super::diagram::Register;
 use super::draw::{READ, WRITE};
+use super::overlap;
+use super::selection::{self, ShownQuorum};
 use super::target::QuorumTarget;
-use super::{overlap, selection};
-use diagram_kit::cast::{self, Fill, Status, Value};
-use diagram_kit::summary::{self, describe_this_run, draw_label, draw_wordings, this_run_size};
+use diagram_kit::cast::{self, Fill, Value};
+use diagram_kit::summary::{self, draw_label};
 use figure::panes::Label;
 use i18n::tr;
-use machine::{NodeId, NodeSet};
+use machine::NodeId;
+use scene::label::try_fit;
 use scene::layout::Span::{Fixed, Share};
+use scene::metrics::text_width;
 use scene::{Color, Hit, Rect, Scene, Style};
-use store_kit::cluster::DrawContext;
+use store_kit::cluster::client_box::ClientBox;
+use store_kit::cluster::{ClientOperation, DrawContext, draw_fault_note, newest_value, text};
+use store_kit::replica_row::status;
 
-const WRITE_QUORUM: Label = Label { id: "write-quorum", text: tr!(const "Write quorum") };
-const READ_QUORUM: Label = Label { id: "read-quorum", text: tr!(const "Read quorum") };
+/// The names of a whole write quorum, and of the replies that fall short of one.
+const WRITES: [Label; 2] = [
+    Label { id: "write-quorum", text: tr!(const "Write quorum") },
+    Label { id: "no-write-quorum", text: tr!(const "Too few replies for a write quorum") },
+];
+const READS: [Label; 2] = [
+    Label { id: "read-quorum", text: tr!(const "Read quorum") },
+    Label { id: "no-read-quorum", text: tr!(const "Too few replies for a read quorum") },
+];
 const OVERLAP: Label =
     Label { id: "overlap", text: tr!(const "At least one replica is in both quorums.") };
+const CHANCE: Label =
+    Label { id: "chance", text: tr!(const "These quorums overlap, but others need not.") };
+const DISJOINT: Label = Label { id: "disjoint", text: tr!(const "No replica is in both quorums.") };
+const EARLY: Label =
+    Label { id: "concurrent", text: tr!(const "The read began before the write was confirmed.") };
 
 /// The labels that an author can rename.
-pub const LABELS: &[Label] = &[WRITE_QUORUM, READ_QUORUM, OVERLAP];
-
-/// The smallest radius at which a replica has room for its name.
-const NAMED_RADIUS_MIN: f32 = 11.0;
+pub const LABELS: &[Label] =
+    &[WRITES[0], READS[0], OVERLAP, DISJOINT, CHANCE, EARLY, WRITES[1], READS[1]];
 
 /// Draws the summary into the present pane.
 pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) {
-    let (area, text) = (summary::area(scene), scene.typography());
-    let area = area.centered(area.w.min(640.0), area.h.min(0.62 * area.w).min(320.0));
-    let report = &context.monitor.report(context.run, context.monitor.snapshot().at);
+    let (area, text, snapshot) =
+        (summary::area(scene), scene.typography(), context.monitor.snapshot());
+    let report = &context.monitor.report(context.run, snapshot.at);
+    let area = draw_fault_note(
+        report,
+        area.centered(area.w.min(640.0), area.h.min(0.85 * area.w).min(380.0)),
+        scene,
+    );
     let shown =
         selection::shown(context, report.operations(), &selection::gatherings(context, report));
     let [read, write] = shown.map(|quorum| quorum.map_or_default(|it| it.members));
-    let mut replicas: Vec<NodeId> = context.monitor.snapshot().all_servers().iter().collect();
+    let mut replicas: Vec<NodeId> = snapshot.all_servers().iter().collect();
     // The members of a quorum become neighbours. The quorum with the earlier letters stays on the left.
     let starts_with_read = read.iter().next() < write.iter().next() && !read.is_empty();
     let (left, right) = if starts_with_read { (read, write) } else { (write, read) };
     machine::sort_by_key(&mut replicas, |id| {
         (!left.contains(*id), left.contains(*id) == right.contains(*id))
     });
-    let line = Fixed(this_run_size(scene).1);
-    let [rule, above, row, below, note] = area.rows([line, line, Share(1.0), line, line], 4.0);
+    let line = text.heading.font.line_height();
+    let (one, two) = (Fixed(line), Fixed(2.0 * line));
+    let [rule, above, row, below, note] = area.rows([one, two, Share(1.0), two, two], 4.0);
     let column = |index| row.column(index, replicas.len(), 0.0);
-    let span = |members: NodeSet| {
-        let columns = replicas.iter().enumerate().filter(|(_, id)| members.contains(**id));
-        columns.map(|(index, _)| column(index)).reduce(Rect::union)
-    };
     let analysis = context.params.texts.analysis();
     let (has_read, has_write) = (analysis.reads.is_quorum(read), analysis.writes.is_quorum(write));
-    let incomplete_write = (!has_write).then(|| tr!("Too few replies for a write quorum"));
-    let incomplete_read = (!has_read).then(|| tr!("Too few replies for a read quorum"));
-    for (members, (label, incomplete), band, (color, outline), shift) in [
-        (write, (&WRITE_QUORUM, incomplete_write), above, (Color::Blue, WRITE), 0.0),
-        (read, (&READ_QUORUM, incomplete_read), below, (Color::Cyan, READ), 0.14),
+    for (quorum, [whole, short], is_whole, band, (color, outline), shift) in [
+        (shown[1], &WRITES, has_write, above, (Color::Blue, WRITE), 0.0),
+        (shown[0], &READS, has_read, below, (Color::Cyan, READ), 0.1),
     ] {
-        let Some(columns) = span(members) else { continue };
-        let region = Rect { y: row.y + shift * row.h, h: 0.86 * row.h, ..columns.inset(2.0, 0.0) };
+        let Some(ShownQuorum { members, operation }) = quorum else { continue };
+        let columns = replicas.iter().enumerate().filter(|(_, id)| members.contains(**id));
+        let Some(span) = columns.map(|it| column(it.0)).reduce(Rect::union) else { continue };
+        let region = Rect { y: row.y + shift * row.h, h: 0.9 * row.h, ..span.inset(2.0, 0.0) };
         scene.rect(region, 14.0, outline);
-        let width = region.w.max(0.6 * area.w);
+        scene.rect(region, 14.0, Style::fill(color).alpha(if is_whole { 30 } else { 0 }));
+        let (label, style) = if is_whole { (whole, text.heading) } else { (short, text.label) };
+        let width = text_width(&label.shown(scene), style.font).max(0.3 * area.w).min(area.w);
         let x = (region.center().x - width / 2.0).min(area.right() - width).max(area.x);
-        let room = Rect { x, w: width, ..band };
-        // An author's name is for a whole quorum.
-        if let Some(incomplete) = incomplete {
-            scene.fit_text(room, &[incomplete, tr!("Too few replies")], text.label.color(color));
-        } else {
-            scene.rect(region, 14.0, Style::fill(color).alpha(30));
-            draw_label(scene, room, (label, &[]), text.heading.color(color));
+        let [name, outcome] = Rect { x, w: width, ..band }.rows([Share(1.0); 2], 0.0);
+        draw_label(scene, name, (label, &[]), style.color(color));
+        if let Some(request) = operation {
+            let request = [ClientOperation { is_initial: false, ..request.clone() }];
+            let client = ClientBox::new(&request, request[0].id.client, report.now);
+            let color = if client.color == Color::Red { Color::Red } else { Color::Ink };
+            scene.fit_text(outcome, &[&client.activity[0]], text.outcome.color(color));
         }
     }
-    let (shared, radius) = (read.intersection(write), (0.34 * column(0).w).min(0.25 * row.h));
+    let radius = (0.34 * column(0).w).min(0.2 * row.h);
+    let newest = newest_value(report.operations(), report.now);
     for (index, id) in replicas.iter().enumerate() {
-        let name = if radius >= NAMED_RADIUS_MIN { id.to_string() } else { String::new() };
-        let value = Value::new(name, if shared.contains(*id) { Fill::Solid } else { Fill::Hollow });
-        let body = Rect::around(column(index).center(), radius, radius);
-        cast::node_body(scene, body, &value, Status::Running);
+        let (stored, at) = (snapshot.nodes[id.index()].server.value, column(index).center());
+        let fill = if Some(stored) == newest { Fill::Solid } else { Fill::Hollow };
+        let (value, at) =
+            (Value::new(text::value_or(stored, "–"), fill), at.offset(0.0, -0.4 * line));
+        let status = status(context.run, *id, context.run.setup().machine.server.byzantine);
+        cast::node_body(scene, Rect::around(at, radius, radius), &value, status);
+        try_fit(
+            scene,
+            column(index),
+            at.offset(0.0, radius + 0.55 * line),
+            &[&id.to_string()],
+            text.label,
+        );
     }
-    let wording = match shared.is_empty() {
-        true => tr!("No replica is in both quorums."),
-        false => i18n::translate(OVERLAP.text),
+    let Some((formula, least)) = overlap::rule(context.params) else { return };
+    scene.fit_text(rule, &[&formula], text.label.bold());
+    scene.add_hit(Hit::pointer_only(QuorumTarget::Caption("rule"), formula, rule));
+    let label = match shown.map(|quorum| quorum?.operation) {
+        _ if !has_read || !has_write => return,
+        [Some(read), Some(write)] if !write.answered_by(read.invoked) => EARLY,
+        _ if read.intersection(write).is_empty() => DISJOINT,
+        _ if least == 0 => CHANCE,
+        _ => OVERLAP,
     };
-    if has_read && has_write {
-        draw_wordings(scene, note, (&OVERLAP, &[wording]), text.label);
-    }
-    if let Some((formula, _)) = overlap::rule(context.params) {
-        describe_this_run(scene, rule, &[&formula]);
-        scene.add_hit(Hit::pointer_only(QuorumTarget::Caption("rule"), formula, rule));
-    }
+    draw_label(scene, note, (&label, &[]), text.label);
 }
