@@ -18,8 +18,10 @@ use sim::{Input, Intervention};
 use std::cell::RefCell;
 use std::rc::Rc;
 use store_kit::cluster::param_groups::{Pace, Partition};
-use store_kit::cluster::text::assignment;
-use store_kit::cluster::{ClusterDiagram, ControlRun, LoggedMessage, Purpose, Record, Run};
+use store_kit::cluster::text::{assignment, value_or};
+use store_kit::cluster::{
+    ClusterDiagram, ControlRun, LoggedMessage, NEVER_WRITTEN, Purpose, Record, Run,
+};
 
 /// The largest number of races that steady traffic contributes.
 const STEADY_RACES_MAX: usize = 6;
@@ -77,10 +79,13 @@ impl RacingRead {
         names(self.level)[0]
     }
 
-    /// Returns the value that the read returned, such as `x = 2`, if it is comparable.
+    /// Returns the value that the read returned, such as `x = 2` or `no value`, if it is comparable.
     pub fn value(&self) -> Option<String> {
         let value = self.read.value.filter(|_| self.is_comparable)?;
-        Some(assignment(self.read.key, value))
+        Some(match value {
+            NEVER_WRITTEN => value_or(value, tr!("no value")),
+            _ => assignment(self.read.key, value),
+        })
     }
 }
 
