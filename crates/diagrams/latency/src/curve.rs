@@ -39,6 +39,8 @@ pub const PANES: &[Pane] = &[
     },
     Pane {
         is_default: false,
+        controls: &["scale", "level", "loss"],
+        moves: false,
         ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 290.0)).about(tr!(const "The consistency levels are on a logarithmic axis of time, each with its round trips."))
     },
 ];

@@ -68,6 +68,7 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     panes: curve::PANES,
     labels: summary::LABELS,
+    minor_labels: &["no-trip", "rare-trip", "update", "one-trip", "two-trips", "stale", "fresh"],
     retired: &[figure::Retired::view("history", "lanes")],
     offers: &[Offer::new("map", tr!(const "The regions, where you can move a replica"))],
     legend: &SYMBOLS,
