@@ -8,7 +8,7 @@
 use figure::sentences;
 use i18n::tr;
 use machine::{Ratio, Time};
-use params::{Spec, TextParams, TextSpec, percent, secs};
+use params::{Spec, TextSpec, percent, secs};
 use protocols::store::services::{Flag, SERVICES_MAX, STORES_MAX};
 
 /// The kind of a service. Comparisons rely on the order: first the services that only forward
@@ -305,30 +305,27 @@ impl Chain {
     }
 }
 
-impl TextParams for Chain {
-    const ALL: &'static [TextSpec] = &[TextSpec {
-        id: "chain",
-        help: tr!(
-            const "The services, numbered from 1 and separated by commas: \
-             `cache:token,router:3:4,causal,causal:99.9%`. Clients call the first. Kinds: \
-             `gateway`, `router`, `cache`, `behind`, `store` (these three follow the parameters \
-             of their names), `linearizable`, `serializable`, `snapshot`, `read-atomic`, \
-             `sequential`, `causal`, `bounded`, \
-             `eventual`. After colons: the numbers of the services called (the next, if none is \
-             given), a lifetime or bound (`800ms`), an availability (`99.9%`), `token` (caches, \
-             stores), `fallback` (caches), `rekey` and `anonymous` (gateways, routers), and the \
-             time at which credentials expire (`expires-2s`, gateways). A router \
-             picks one callee by key; the others call all, and take the first success."
-        ),
-    }];
+/// The description of the key `chain`.
+pub const SPEC: TextSpec = TextSpec {
+    id: "chain",
+    help: tr!(
+        const "The services, numbered from 1 and separated by commas: \
+         `cache:token,router:3:4,causal,causal:99.9%`. Clients call the first. Kinds: \
+         `gateway`, `router`, `cache`, `behind`, `store` (these three follow the parameters \
+         of their names), `linearizable`, `serializable`, `snapshot`, `read-atomic`, \
+         `sequential`, `causal`, `bounded`, \
+         `eventual`. After colons: the numbers of the services called (the next, if none is \
+         given), a lifetime or bound (`800ms`), an availability (`99.9%`), `token` (caches, \
+         stores), `fallback` (caches), `rekey` and `anonymous` (gateways, routers), and the \
+         time at which credentials expire (`expires-2s`, gateways). A router \
+         picks one callee by key; the others call all, and take the first success."
+    ),
+};
 
-    fn text(&self, _: usize) -> Option<String> {
-        (!self.0.is_empty()).then(|| self.to_link())
-    }
-
+impl Chain {
     /// Replaces the chain, unless the new one is too large. A chain that needed corrections is
     /// applied too, and the error then lists those corrections.
-    fn parse_text(&mut self, _: usize, text: &str) -> Result<(), String> {
+    pub fn set(&mut self, text: &str) -> Result<(), String> {
         let too_large = tr!(
             "A chain has at most 12 services, 3 stores and 32 paths. The chain was not changed."
         );

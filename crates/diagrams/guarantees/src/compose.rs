@@ -250,7 +250,7 @@ impl Graph {
     }
 
     /// Adds staleness along the worst path. A recency is [`FRESH`] minus the staleness.
-    fn recency(&self, index: u8) -> u32 {
+    pub(super) fn recency(&self, index: u8) -> u32 {
         let callees = self.service(index).calls.iter().map(|callee| self.recency(*callee));
         let (_, vector) = self.standalone[usize::from(index)];
         let own_staleness = FRESH - vector[Recency];

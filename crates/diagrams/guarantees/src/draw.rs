@@ -96,7 +96,8 @@ pub fn draw(
             let report = &monitor.report(run, now);
             let trips = trips::followed(params, graph, &Narrator::new(run, report), report);
             let trip = trips::shown(params, &trips, now);
-            Lanes { diagram, canvas, report, trips: &trips, trip }.draw(monitor, play, scene);
+            let picture = Lanes { diagram, canvas, report, trips: &trips, trip };
+            picture.draw(&params.texts.vectors, monitor, play, scene);
         }
         ViewId::Ages => {
             let report = &monitor.report(run, now);

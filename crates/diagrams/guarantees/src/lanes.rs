@@ -10,7 +10,8 @@ use super::diagram::Guarantees;
 use super::draw::Preservation;
 use super::lattice::Axis;
 use super::layout::Layout;
-use super::result::{self, Shortfall};
+use super::notation::NamedVector;
+use super::result;
 use super::summary;
 use super::target::ChainTarget;
 use super::traffic::draw_flights;
@@ -49,8 +50,10 @@ pub const PANES: &[Pane] = &[
     },
     Pane {
         is_default: false,
+        controls: &["cache", "store"],
+        moves: false,
         ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 290.0)).about(tr!(
-            const "A table has each service's guarantees, and their meet: the weakest in each row."
+            const "Each service has a column of guarantees. The last column is their meet: the weakest in each row."
         ))
     },
 ];
@@ -70,7 +73,7 @@ pub struct Lanes<'a> {
 struct Rows {
     area: Rect,
     /// The guarantees that a service changes, or that the run has violated.
-    changed: Vec<(Axis, Option<Shortfall>)>,
+    changed: Vec<(Axis, Option<String>)>,
     kept: Vec<Axis>,
 }
 
@@ -100,7 +103,13 @@ impl Rows {
 
 impl Lanes<'_> {
     /// Draws the chosen panes.
-    pub fn draw(&self, monitor: &ClusterMonitor, play: Playback<'_>, scene: &mut Scene) {
+    pub fn draw(
+        &self,
+        vectors: &[NamedVector],
+        monitor: &ClusterMonitor,
+        play: Playback<'_>,
+        scene: &mut Scene,
+    ) {
         let mut staged = None;
         scene.draw_panes(&mut |pane, scene| {
             if pane.id == STAGE.id {
@@ -112,7 +121,7 @@ impl Lanes<'_> {
                 self.draw_replicas(layout, monitor, play, scene);
                 draw_flights(&flights, play.beat, scene);
             } else if pane.id == SUMMARY {
-                summary::draw(self, scene);
+                summary::draw(self, vectors, scene);
             } else if let Some(layout) = &staged {
                 let rows = self.rows(layout, pane.area);
                 rows.draw_joints(layout, scene);
@@ -152,7 +161,7 @@ impl Lanes<'_> {
     fn draw_lanes(&self, layout: &Layout, rows: &Rows, scene: &mut Scene) {
         for (index, (axis, shortfall)) in rows.changed.iter().enumerate() {
             let lane = name_lane(layout, axis.title(), rows.row(index), scene);
-            self.draw_lane(layout, (*axis, shortfall.as_ref()), lane, scene);
+            self.draw_lane(layout, (*axis, shortfall.as_deref()), lane, scene);
         }
         if rows.kept.is_empty() {
             return;
@@ -177,7 +186,7 @@ impl Lanes<'_> {
     fn draw_lane(
         &self,
         layout: &Layout,
-        (axis, shortfall): (Axis, Option<&Shortfall>),
+        (axis, shortfall): (Axis, Option<&str>),
         lane: Rect,
         scene: &mut Scene,
     ) {
@@ -186,7 +195,7 @@ impl Lanes<'_> {
         let is_kept = matches!(state, Preservation::Preserved);
         // The services' availability does not cover the faults of the network.
         let note = shortfall.filter(|_| is_kept || axis == Axis::Availability && !layout.is_narrow);
-        let Some(Shortfall { brief, .. }) = note else {
+        let Some(brief) = note else {
             return self.draw_bands(layout, axis, (lane, lane.right()), scene);
         };
         // In the dark theme, red is illegible on a weakened band.

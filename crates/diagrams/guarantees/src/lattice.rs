@@ -41,6 +41,8 @@ pub const CAUSAL: u32 = 1;
 pub const SEQUENTIAL: u32 = 2;
 /// Order: one total order that respects real time. [Herlihy & Wing 1990]
 pub const LINEARIZABLE: u32 = 3;
+/// Order: one total order of transactions that respects real time. Only an author's vector has it.
+pub const STRICT: u32 = 4;
 /// Visibility: a transaction sees all or none of another's writes.
 /// [Cerone, Bernardi & Gotsman 2015]
 pub const READ_ATOMIC: u32 = 1;
@@ -110,6 +112,18 @@ impl Axis {
         if self == Self::Scope { a & !b == 0 } else { a <= b }
     }
 
+    /// Returns the greatest lower bound of two values.
+    #[must_use]
+    pub fn meet(self, a: u32, b: u32) -> u32 {
+        if self == Self::Scope { a & b } else { a.min(b) }
+    }
+
+    /// Returns the least upper bound of two values.
+    #[must_use]
+    pub fn join(self, a: u32, b: u32) -> u32 {
+        if self == Self::Scope { a | b } else { a.max(b) }
+    }
+
     /// Formats a value on this axis in a word or two.
     #[must_use]
     pub fn text(self, value: u32) -> String {
@@ -155,22 +169,14 @@ impl Vector {
 
     /// The greatest lower bound.
     #[must_use]
-    pub fn meet(mut self, other: Self) -> Self {
-        for axis in Axis::ALL {
-            let (a, b) = (self[axis], other[axis]);
-            self[axis] = if axis == Axis::Scope { a & b } else { a.min(b) };
-        }
-        self
+    pub fn meet(self, other: Self) -> Self {
+        Self(Axis::ALL.map(|axis| axis.meet(self[axis], other[axis])))
     }
 
     /// The least upper bound.
     #[must_use]
-    pub fn join(mut self, other: Self) -> Self {
-        for axis in Axis::ALL {
-            let (a, b) = (self[axis], other[axis]);
-            self[axis] = if axis == Axis::Scope { a | b } else { a.max(b) };
-        }
-        self
+    pub fn join(self, other: Self) -> Self {
+        Self(Axis::ALL.map(|axis| axis.join(self[axis], other[axis])))
     }
 }
 

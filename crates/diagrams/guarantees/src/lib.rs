@@ -13,7 +13,7 @@
 //! - `result` finds the violated guarantees, and `finding` decides and words the main result.
 //! - `stages` arranges the graph as a row, and `layout` places that row in the main picture.
 //! - `services`, `replicas` and `traffic` draw the run, and `lanes` draws the guarantees below it.
-//! - `summary` draws each service's vector, and their meet.
+//! - `summary` draws each service's vector, and their meet. `notation` parses an author's own vectors.
 //! - `trips` finds the service that answered a request, and `legs` finds the messages of that trip.
 //! - `worst_case` plans the requests that keep an old value for longest.
 //! - `narration` describes the trips.
@@ -27,6 +27,7 @@ pub mod lattice;
 mod chain;
 mod compose;
 mod finding;
+mod notation;
 mod order;
 mod params;
 mod result;
@@ -86,7 +87,7 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     panes: lanes::PANES,
     labels: summary::LABELS,
-    minor_labels: &["idempotence", "authentication", "meet-rule"],
+    minor_labels: &["idempotence", "authentication", "meet-rule", "measured"],
     offers: OFFERS,
     retired: &[
         Retired::view("chain", "guarantees"),

@@ -1,8 +1,10 @@
 //! The diagram's parameters.
 
 use super::chain::{Chain, ServiceKind, ServiceSpec};
+use super::notation::{self, NamedVector};
+use i18n::tr;
 use machine::Time;
-use params::{WithTexts, choice, ms, params, percent, secs};
+use params::{TextParams, TextSpec, WithTexts, choice, ms, params, percent, secs};
 use store_kit::cluster::param_groups::{Clients, Faults, Network};
 
 choice! {
@@ -60,12 +62,44 @@ params! {
     }
 }
 
-/// The settings together with the graph of services that the user builds.
-pub type Params = WithTexts<Settings, Chain>;
+/// The graph of services that the user builds, and an author's own vectors for the summary.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Texts {
+    chain: Chain,
+    pub(super) vectors: Vec<NamedVector>,
+}
+
+const VECTORS: TextSpec = TextSpec {
+    id: "vectors",
+    help: tr!(
+        const "Your own guarantee vectors, which the summary shows in place of the run's services: \
+         `Store:Global,Lx,SER,Fresh,Idem,Auth;Cache:Range,Causal,SI,BS(5s),Idem,Auth`. They do \
+         not change the run."
+    ),
+};
+
+impl TextParams for Texts {
+    const ALL: &'static [TextSpec] = &[super::chain::SPEC, VECTORS];
+
+    fn text(&self, index: usize) -> Option<String> {
+        let text = if index == 0 { self.chain.to_link() } else { notation::to_link(&self.vectors) };
+        (!text.is_empty()).then_some(text)
+    }
+
+    fn parse_text(&mut self, index: usize, text: &str) -> Result<(), String> {
+        match index {
+            0 => self.chain.set(text),
+            _ => notation::parse(text).map(|vectors| self.vectors = vectors),
+        }
+    }
+}
+
+/// All parameters.
+pub type Params = WithTexts<Settings, Texts>;
 
 /// Returns the link's chain. The default is a store behind each cache whose lifetime is not zero.
 pub fn chain(params: &Params) -> Chain {
-    let mut chain = params.texts.clone();
+    let mut chain = params.texts.chain.clone();
     if chain.0.is_empty() {
         for (kind, lifetime) in [
             (ServiceKind::Cache, params.values.cache_lifetime),

@@ -12,14 +12,6 @@ use machine::Time;
 use scene::number;
 use store_kit::cluster::ClusterReport;
 
-/// An observation that the clients got less than the stores offer.
-pub struct Shortfall {
-    /// A short phrase, such as `≥ 160 ms stale`.
-    pub text: String,
-    /// A shorter wording.
-    pub brief: String,
-}
-
 /// Returns the staleness and the index of the stalest read among the selected requests.
 pub fn stalest(
     report: &ClusterReport<'_>,
@@ -41,29 +33,20 @@ pub fn staleness_text(report: &ClusterReport<'_>) -> String {
     }
 }
 
-/// Returns the shortfall of one guarantee up to the playhead, if there is one.
+/// Describes in a short phrase how the clients got less of a guarantee than the stores offer, if they did.
 pub fn shortfall(
     diagram: &Guarantees,
     composition: &Composition,
     report: &ClusterReport<'_>,
     axis: Axis,
-) -> Option<Shortfall> {
+) -> Option<String> {
     let requests = report.shown_total();
     let (failed, total) = (requests.failed(), requests.begun());
     let offers_linearizability = axis == Axis::Order && composition.offered[axis] == LINEARIZABLE;
     let violates_linearizability =
         report.linearizability_violation().is_some_and(|it| it.violated_at <= report.now);
-    let text = match (axis, stalest(report, |_| true)) {
-        (Axis::Availability, _) if failed > 0 => {
-            // The services' availability does not cover these faults.
-            let text = if report.has_crash_or_pause() || report.was_partitioned() {
-                tr!("{failed} of {total} failed, with faults")
-            } else {
-                tr!("{failed} of {count} request failed"
-                    | "{failed} of {count} requests failed" % total)
-            };
-            return Some(Shortfall { text, brief: tr!("{failed} of {total} failed") });
-        }
+    Some(match (axis, stalest(report, |_| true)) {
+        (Axis::Availability, _) if failed > 0 => tr!("{failed} of {total} failed"),
         (Axis::Availability, _) if requests.answered > 0 => return None,
         (Axis::Recency, Some((age, _))) => {
             (within(age) < composition.offered[axis]).then(|| staleness_text(report))?
@@ -72,8 +55,7 @@ pub fn shortfall(
             tr!("not linearizable").to_owned()
         }
         _ => diagram.bound_violation(axis, report.now).map(|_| tr!("violated").to_owned())?,
-    };
-    Some(Shortfall { brief: text.clone(), text })
+    })
 }
 
 /// Counts the guarantees that reach the clients intact.

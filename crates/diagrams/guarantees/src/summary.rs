@@ -1,17 +1,20 @@
-//! The summary: a table of each service's vector, with their meet and the run's outcome.
+//! The summary: a column for each service's vector, and a last column for their meet. The services
+//! are those of the run, unless the link has an author's own vectors.
 
 use super::draw::Preservation;
 use super::lanes::Lanes;
-use super::lattice::{
-    Axis, LINEARIZABLE, READ_ATOMIC, SEQUENTIAL, SERIALIZABLE, SNAPSHOT, TRANSACTION, Vector,
-};
+use super::lattice::{Axis, FRESH, Vector};
+use super::notation::{self, NamedVector};
 use super::result;
 use super::target::ChainTarget;
-use diagram_kit::summary::{self, describe_this_run, draw_label, draw_wordings, this_run_size};
+use diagram_kit::parts::text::attributes;
+use diagram_kit::summary::{self, draw_arrow, draw_label, draw_wordings};
 use figure::panes::Label;
-use i18n::tr;
-use scene::layout::Span::{Fixed, Share};
-use scene::{Anchor, Color, Hit, Rect, Scene, Style};
+use i18n::{tr, translate};
+use scene::metrics::text_width;
+use scene::{Anchor, Color, Hit, Point, Rect, Scene, Style, TextStyle};
+use std::ops::Range;
+use store_kit::cluster::draw_fault_note;
 
 /// The labels that an author can rename. The first ones name the rows, in the order of [`Axis::ALL`].
 pub const LABELS: &[Label] = &[
@@ -27,6 +30,7 @@ pub const LABELS: &[Label] = &[
     SERVICES[2],
     MEET,
     RULE,
+    MEASURED,
 ];
 
 const SERVICES: [Label; 3] = [
@@ -34,117 +38,172 @@ const SERVICES: [Label; 3] = [
     Label { id: "second-service", text: tr!(const "Cache") },
     Label { id: "third-service", text: tr!(const "Gateway") },
 ];
-const MEET: Label = Label { id: "meet", text: tr!(const "Weakest") };
+const MEET: Label = Label { id: "meet", text: tr!(const "At best") };
 const RULE: Label = Label {
     id: "meet-rule",
-    text: tr!(const "The chain is no stronger than its weakest service. It can be weaker: staleness adds up."),
+    text: tr!(const "Each service is rated alone. A formula, the meet, takes the weakest of each row. Staleness adds up."),
 };
+const MEASURED: Label =
+    Label { id: "measured", text: tr!(const "Worst result in a simulated run") };
 
-/// The smallest width of a column. The services that have no column of their own share the last one.
-const COLUMN_WIDTH_MIN: f32 = 56.0;
+/// The smallest width of a column with its gap. The services that have no room share the last one.
+const COLUMN_WIDTH_MIN: f32 = 80.0;
+/// The smallest width at which the rows' names are beside the columns, and not above each row.
+const WIDE: f32 = 500.0;
+const NOTE: TextStyle = TextStyle::new(13.0).middle().muted();
 
-/// Draws the summary into the present pane.
-pub fn draw(picture: &Lanes<'_>, scene: &mut Scene) {
-    let (area, text, whole) =
-        (summary::area(scene), scene.typography(), &picture.canvas.composed[0]);
-    let (line, mark_height) = (text.label.font.line_height(), this_run_size(scene).1);
-    let spans = [Share(1.0), Fixed(line), Fixed(2.0 * line), Fixed(mark_height)];
-    let [table, key, rule, run] = area.rows(spans, 2.0);
-    let colors = [
-        (Color::Green, tr!("state of a guarantee" => "kept")),
-        (Color::Yellow, tr!("state of a guarantee" => "weakened")),
-        (Color::Red, tr!("state of a guarantee" => "lost")),
-    ];
-    let table = if RULE.is_hidden(scene) {
-        area
-    } else {
-        summary::draw_key(scene, key, &colors);
-        table
-    };
-    let (names, grid) = table.split_left(7.3 * text.label.font.size);
-    let columns = services(picture, (grid.w / COLUMN_WIDTH_MIN) as usize - 1);
-    let has_row = |it: &Axis| whole.offers(*it) && !LABELS[*it as usize].is_hidden(scene);
-    let axes: Vec<_> = Axis::ALL.into_iter().filter(has_row).collect();
-    let row = |area: Rect, index| area.row(index, axes.len() + 1, table.h * 0.012);
-    let column = |index| grid.column(index, columns.len() + 1, grid.w * 0.012);
-    for (index, &axis) in axes.iter().enumerate() {
-        let style = text.label.anchor(Anchor::Start);
-        draw_wordings(
-            scene,
-            row(names, index + 1),
-            (&LABELS[axis as usize], &[axis.title()]),
-            style,
-        );
-        let target = ChainTarget::Row(axis as u8);
-        scene.add_hit(Hit::pointer_only(target, axis.title(), row(table, index + 1)));
-    }
-    let meet = (MEET.shown(scene), whole.upper_bound);
-    for (index, (name, vector)) in columns.iter().chain([&meet]).enumerate() {
-        let (heading, is_meet) = (row(column(index), 0), index == columns.len());
-        match if is_meet { Some(&MEET) } else { SERVICES.get(index) } {
-            Some(label) => draw_wordings(scene, heading, (label, &[name]), text.label.bold()),
-            None => scene.fit_text(heading, &[name], text.label.bold()),
-        };
-        for (number, &axis) in (1..).zip(&axes) {
-            let state = Preservation::of(whole.offered[axis], vector[axis], axis);
-            draw_cell(row(column(index), number), (axis, vector[axis]), state, is_meet, scene);
-        }
-    }
-    draw_label(scene, rule, (&RULE, &[]), text.label);
-    draw_outcome(picture, run, scene);
+/// The services from left to right.
+struct Table<'a> {
+    /// Each service's name, with true if an arrow leads to it from the service before.
+    services: Vec<(String, bool)>,
+    axes: Vec<Axis>,
+    /// Returns the value that a range of services leaves, and its state if any service offers it.
+    cell: &'a dyn Fn(Range<usize>, Axis) -> (String, Option<Preservation>),
 }
 
-/// Returns the name and the vector of at most `count_max` columns, starting with the stores.
-fn services(picture: &Lanes<'_>, count_max: usize) -> Vec<(String, Vector)> {
-    let graph = picture.canvas.graph;
-    let column = |index: usize| (graph.box_label(index as u8, 1), graph.standalone[index].1);
-    let mut columns: Vec<_> = (0..graph.standalone.len()).rev().map(column).collect();
-    if columns.len() > count_max {
-        let rest = columns.split_off(count_max.saturating_sub(1));
-        let meet = rest.iter().fold(Vector::TOP, |meet, (_, vector)| meet.meet(*vector));
-        columns.push((tr!("{count} more", count = rest.len()), meet));
+/// Draws the summary into the present pane.
+pub fn draw(picture: &Lanes<'_>, vectors: &[NamedVector], scene: &mut Scene) {
+    let (mut area, report) = (summary::area(scene), picture.report);
+    if !vectors.is_empty() {
+        let name = |(letter, it): (char, &NamedVector)| {
+            (if it.name.is_empty() { tr!("Service {letter}") } else { it.name.clone() }, true)
+        };
+        let (services, axes) = (('A'..).zip(vectors).map(name).collect(), Axis::ALL[..6].to_vec());
+        let cell = &|range, axis| own_cell(vectors, range, axis);
+        return Table { services, axes, cell }.draw(area, scene);
     }
-    columns
+    let (graph, whole) = (picture.canvas.graph, &picture.canvas.composed[0]);
+    if !MEASURED.is_hidden(scene) {
+        let failures = result::shortfall(picture.diagram, whole, report, Axis::Availability);
+        let value = [&*result::staleness_text(report), &failures.unwrap_or_default()];
+        let line =
+            tr!("{label}: {value}", label = MEASURED.shown(scene), value = attributes(&value));
+        area = draw_footnote(&line, draw_fault_note(report, area, scene), scene);
+    }
+    let own = Vec::from_iter(graph.standalone.iter().rev().map(|it| it.1));
+    let name = |it| (graph.box_label(it, 1), graph.service(it).calls.contains(&(it + 1)));
+    let services = (0..own.len() as u8).rev().map(name).collect();
+    // Parallel services raise the availability above their meet, so that row would be wrong.
+    let is_bounded = |axis| own.iter().all(|it| it[axis] >= whole.upper_bound[axis]);
+    let axes = Axis::ALL.into_iter().filter(|it| whole.offers(*it) && is_bounded(*it)).collect();
+    let cell = &|range: Range<usize>, axis: Axis| {
+        let level = match axis {
+            Axis::Recency if range.len() == own.len() => graph.recency(0),
+            _ => own[range].iter().fold(Vector::TOP, |meet, it| meet.meet(*it))[axis],
+        };
+        let text = match (axis, level) {
+            (Axis::Idempotence | Axis::Auth, 1) => tr!("yes").to_owned(),
+            (Axis::Recency, 1..) if level < FRESH => {
+                tr!("≤\u{a0}{age} stale", age = axis.text(level))
+            }
+            _ => axis.text(level),
+        };
+        (text, Some(Preservation::of(whole.offered[axis], level, axis)))
+    };
+    Table { services, axes, cell }.draw(area, scene);
+}
+
+/// Compares the meet of some of an author's vectors with the best value of its row.
+fn own_cell(
+    all: &[NamedVector],
+    range: Range<usize>,
+    axis: Axis,
+) -> (String, Option<Preservation>) {
+    let best = all.iter().fold(0, |best, it| axis.join(best, it.values[axis as usize].level));
+    let value = notation::meet(&all[range], axis);
+    let state = match Preservation::of(best, value.level, axis) {
+        // The narrowest scope still has one object.
+        Preservation::Lost if axis == Axis::Scope => Preservation::Degraded,
+        state => state,
+    };
+    (value.text, (best > 0).then_some(state))
+}
+
+/// Draws a text at the bottom of `area`, and returns the rest.
+fn draw_footnote(text: &str, area: Rect, scene: &mut Scene) -> Rect {
+    let height = NOTE.font.wrapped_height(text, area.w).min(3.0 * NOTE.font.line_height());
+    let (rest, room) = area.split_top(area.h - height - if text.is_empty() { 0.0 } else { 6.0 });
+    scene.fit_text(room, &[text], NOTE);
+    rest
+}
+
+impl Table<'_> {
+    fn draw(mut self, area: Rect, scene: &mut Scene) {
+        self.axes.retain(|it| !LABELS[*it as usize].is_hidden(scene));
+        let (area, style) =
+            (draw_footnote(&RULE.shown(scene), area, scene), scene.typography().label);
+        let (is_wide, count) = (area.w >= WIDE, self.services.len());
+        let (gap, padding, margin) = if is_wide { (20.0, 7.0, 7.6) } else { (12.0, 2.0, 0.0) };
+        let (names, grid) = area.split_left(margin * style.font.size);
+        let last = count.min(((grid.w / COLUMN_WIDTH_MIN) as usize).max(2) - 1);
+        if last < count {
+            self.services[last - 1].0 = tr!("{count} more", count = count + 1 - last);
+        }
+        self.services.splice(last.., [(translate(MEET.text).to_owned(), false)]);
+        let place = |index| grid.column(index, last + 1, gap);
+        let label = |index| if index == last { Some(&MEET) } else { SERVICES.get(index) };
+        let height = |index: usize| {
+            let name = label(index).and_then(|it| it.renamed(scene));
+            style.bold().font.wrapped_height(name.unwrap_or(&self.services[index].0), place(0).w)
+        };
+        let heading = (0..=last).map(height).fold(0.0, f32::max).min(area.h / 5.0);
+        let (heading, body) = area.inset(0.0, padding).split_top(heading);
+        let name_height = if is_wide { 0.0 } else { style.font.size + 2.0 };
+        let row = |it| body.split_top(padding).1.row(it, self.axes.len(), padding / 2.0 + 2.0);
+        for (index, &axis) in self.axes.iter().enumerate() {
+            let above = Rect { w: place(last).x - area.x, h: name_height, ..row(index) };
+            let room = if is_wide { Rect { w: names.w - 6.0, ..row(index) } } else { above };
+            draw_label(scene, room, (&LABELS[axis as usize], &[]), style.anchor(Anchor::Start));
+            scene.add_hit(Hit::pointer_only(
+                ChainTarget::Row(axis as u8),
+                axis.title(),
+                row(index),
+            ));
+        }
+        for (index, (name, is_called)) in self.services.iter().enumerate() {
+            let (frame, is_meet) = (place(index), index == last);
+            let room = Rect { y: heading.y, h: heading.h, ..frame };
+            match label(index) {
+                Some(label) => draw_wordings(scene, room, (label, &[name]), style.bold()),
+                None => scene.fit_text(room, &[name], style.bold()),
+            };
+            let joint =
+                Point::new(frame.x - gap / 2.0, if is_wide { frame } else { room }.center().y);
+            if is_meet {
+                scene.text_middle(joint, "=", style.bold());
+                scene.rect(frame, 8.0, Style::stroke(Color::Ink, 1.5));
+            } else if is_wide {
+                scene.rect(frame, 8.0, Style::stroke(Color::Line, 1.5));
+            }
+            if index > 0 && *is_called {
+                draw_arrow(scene, joint.offset(-7.0, 0.0), joint.offset(7.0, 0.0));
+            }
+            let range =
+                if is_meet { 0 } else { index }..if index + 1 < last { index + 1 } else { count };
+            let Rect { x, w, .. } =
+                frame.inset(if is_wide || is_meet { padding } else { 0.0 }, 0.0);
+            for (number, &axis) in self.axes.iter().enumerate() {
+                let rect = Rect { x, w, ..row(number).split_top(name_height).1 };
+                draw_cell((self.cell)(range.clone(), axis), rect, is_meet, scene);
+            }
+        }
+    }
 }
 
 fn draw_cell(
-    cell: Rect,
-    (axis, value): (Axis, u32),
-    state: Preservation,
-    is_meet: bool,
+    (text, state): (String, Option<Preservation>),
+    rect: Rect,
+    is_bold: bool,
     scene: &mut Scene,
 ) {
-    let color = match state {
-        Preservation::Preserved => Color::Green,
-        Preservation::Degraded => Color::Yellow,
-        Preservation::Lost => Color::Red,
+    let fill = match state {
+        Some(Preservation::Preserved) => Style::fill(Color::Green).alpha(44),
+        Some(Preservation::Degraded) => Style::fill(Color::Yellow).alpha(80),
+        Some(Preservation::Lost) => Style::fill(Color::Red).alpha(48),
+        None => Style::fill(Color::Gray).alpha(36),
     };
-    scene.rect(cell, 5.0, Style::fill(color).alpha(if color == Color::Yellow { 90 } else { 36 }));
-    scene.rect(cell, 5.0, Style::stroke(color, 1.0));
-    let short = match (axis, value) {
-        (Axis::Scope, TRANSACTION) => tr!("short for transaction" => "txn"),
-        (Axis::Order, LINEARIZABLE) => tr!("short for linearizable" => "1 copy"),
-        (Axis::Order, SEQUENTIAL) => tr!("short for sequential" => "SC"),
-        (Axis::Visibility, SERIALIZABLE) => tr!("short for serializable" => "SER"),
-        (Axis::Visibility, SNAPSHOT) => tr!("short for snapshot isolation" => "SI"),
-        (Axis::Visibility, READ_ATOMIC) => tr!("short for read atomic" => "RA"),
-        (Axis::Visibility | Axis::Recency, 0) => tr!("level of a guarantee" => "none"),
-        _ => "",
-    };
-    let style = scene.typography().label;
-    scene.fit_text(
-        cell.inset(2.0, 0.0),
-        &[&axis.text(value), short],
-        if is_meet { style.bold() } else { style },
-    );
-}
-
-/// Draws the worst that the clients have observed so far.
-fn draw_outcome(picture: &Lanes<'_>, area: Rect, scene: &mut Scene) {
-    let whole = &picture.canvas.composed[0];
-    let shortfall = |axis| result::shortfall(picture.diagram, whole, picture.report, axis);
-    match [Axis::Recency].into_iter().chain(Axis::ALL).find_map(shortfall) {
-        Some(shown) => describe_this_run(scene, area, &[&shown.text, &shown.brief]),
-        None => describe_this_run(scene, area, &[&result::staleness_text(picture.report)]),
-    }
+    scene.rect(rect, 6.0, fill);
+    let style = if is_bold { scene.typography().label.bold() } else { scene.typography().label };
+    let fits = text_width(&text, style.font) < rect.w;
+    scene.fit_text(rect, &[&text], if fits { style } else { NOTE.color(Color::Ink) });
 }

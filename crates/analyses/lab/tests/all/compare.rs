@@ -28,6 +28,7 @@ fn row(comparison: &Comparison, name: &str) -> Option<[String; 2]> {
 fn examples(key: &str) -> (&'static str, [&'static str; 2]) {
     match key {
         "chain" => ("", ["gateway,store", "gateway:rekey,store"]),
+        "vectors" => ("", ["Range,Lx,SI,EO,Idem,Auth", "Range,SS,SI,EO,Idem,Auth"]),
         "reads-of" => ("system=own&", ["A*B;C*D", "A*C;B*D"]),
         "writes-of" => ("system=own&reads-of=A*B;C*D&", ["A*C", "B*D"]),
         "rtt" => ("", [THREE_REGIONS, "Oslo,Rome,41,Delhi,140,121"]),
