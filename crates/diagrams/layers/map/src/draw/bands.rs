@@ -34,8 +34,15 @@ const BANDS: Pane = pane("bands", tr!(const "Layers")).about(tr!(
 ));
 
 /// The panes, in the order of their tabs.
-pub const PANES: &[Pane] =
-    &[BANDS, Pane { is_default: false, ..pane(SUMMARY, tr!(const "Summary")).about(RELATIONS) }];
+pub const PANES: &[Pane] = &[
+    BANDS,
+    Pane {
+        is_default: false,
+        controls: &["from", "loss"],
+        moves: false,
+        ..pane(SUMMARY, tr!(const "Summary")).about(RELATIONS)
+    },
+];
 
 /// The ids of the deleted panes, with their successors.
 pub const RETIRED_PANES: &[RetiredPane] = &[("assumptions", &[BANDS.id]), ("stage", &[BANDS.id])];
@@ -46,9 +53,7 @@ impl MapView<'_> {
         let demonstration = self.route.demonstration(self.params);
         scene.draw_panes(&mut |pane, scene| {
             if pane.id == SUMMARY {
-                let branch = demonstration.act_at(self.now).map(|act| &act.branch);
-                let branch = branch.or(demonstration.branches.first());
-                return three_layers::draw(self.params, branch, scene);
+                return three_layers::draw(self.params, demonstration, scene);
             }
             let grid = Grid::new(demonstration, pane.area);
             let mut circuit = Circuit::new(self, scene);
