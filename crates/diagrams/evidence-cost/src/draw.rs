@@ -46,6 +46,8 @@ pub const PANES: &[Pane] = &[
     CHART,
     Pane {
         is_default: false,
+        controls: &["life", "kind"],
+        moves: false,
         ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 290.0))
             .about(tr!(const "Kinds of evidence are points in a chart of their cost and lifetime."))
     },

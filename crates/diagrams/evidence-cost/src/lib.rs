@@ -59,6 +59,7 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     panes: draw::PANES,
     labels: summary::LABELS,
+    minor_labels: &["long-lived", "short-lived", "prices", "measured", "known-fact"],
     offers: OFFERS,
     retired: &[Retired::view("cluster", "trade-off"), Retired::view("history", "trade-off")],
     legend: &FULL_LEGEND,
