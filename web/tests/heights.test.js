@@ -72,7 +72,11 @@ test("a bare figure reserves the height of its default panes, or else that of on
 });
 
 test("a bare figure reserves one row for up to three controls, and stacks them on a phone", () => {
-  const rows = (attributes, width) => /(\d+)\*.* (\d+)px\)$/.exec(controlsHeight(element({ src: "cap", view: "main", ...attributes }), width)).slice(1).join();
+  const rows = (attributes, width) =>
+    /(\d+)\*.* (\d+)px\)$/
+      .exec(controlsHeight(element({ src: "cap", view: "main", ...attributes }), width))
+      .slice(1)
+      .join();
   const params = "mode,lat:Distance to the replica,loss";
   assert.deepEqual([rows({ params }, 700), rows({ params }, 500), rows({ params }, 360)], ["1,24", "2,48", "4,72"]);
   assert.equal(rows({ params, transport: "play" }, 700), "2,24");

@@ -60,7 +60,8 @@ export function addressOf(figure, source) {
   /** @param {string} link a run from which the settings start. The example of another subject is returned, if they pick one. */
   const compareWith = (link) => {
     const player = new figure.Player(link);
-    for (const [at, { text }] of player.values().entries()) if (text !== values[at].text) settings[figure.entry.specs[at].id] = values[at].text;
+    for (const [at, { text }] of player.values().entries())
+      if (text !== values[at].text) settings[figure.entry.specs[at].id] = values[at].text;
     scripts.add(codesOf(player.link(false)));
     const subject = player.subject_link(new Link("").with(settings).query);
     player.free();
@@ -88,7 +89,8 @@ export async function followAddress(el) {
   for (let fold = el.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) fold.open = true;
   // An anchor takes precedence, and so does the position that the browser restores after a reload.
   const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
-  if (!location.hash && visit?.type === "navigate") requestAnimationFrame(() => el.scrollIntoView({ block: "center", behavior: "instant" }));
+  if (!location.hash && visit?.type === "navigate")
+    requestAnimationFrame(() => el.scrollIntoView({ block: "center", behavior: "instant" }));
   const first = await el.start();
   const figure = await (el.shadowRoot?.querySelectorAll(NAME)[run - 1]?.start() ?? first);
   if (!figure?.player || !settings.length) return;
@@ -98,6 +100,8 @@ export async function followAddress(el) {
   const keys = ["ev", "t", ...figure.entry.specs.map(({ id }) => id)];
   const issue = setPhrase(figure, new Link("").with(Object.fromEntries(settings.filter(([key]) => keys.includes(key)))).query);
   selectLanguage(figure.language);
-  const unknown = settings.filter(([key]) => !keys.includes(key)).map(([key]) => ({ key, message: tr("This figure has no such setting.") }));
+  const unknown = settings
+    .filter(([key]) => !keys.includes(key))
+    .map(([key]) => ({ key, message: tr("This figure has no such setting.") }));
   if (issue || unknown.length) figure.notice.show(tr("Some settings in the link were adjusted:"), [...(issue ? [issue] : []), ...unknown]);
 }

@@ -41,7 +41,8 @@ export function makeFooter(figure, reset, toggleControls, source) {
   // Among the actions, Undo would change the figure's height after every first move of a control.
   figure.texts?.then(() => figure.notes && figure.replay.isAllowed && corner.prepend(figure.notes.edits.button)).catch(() => {});
   // An offline file has no address that others could open.
-  if (!hasWholeSite) return make("div", props, controls, figure.voice.el, corner, isPartial ? makeCopyLink(() => addressOf(figure, source)) : "");
+  if (!hasWholeSite)
+    return make("div", props, controls, figure.voice.el, corner, isPartial ? makeCopyLink(() => addressOf(figure, source)) : "");
   const share = make("button", { type: "button", onclick: () => figure.share() }, tr("Share", {}, "button"));
   const label = (corner.dataset.label = tr("Open the full page"));
   const page = make("a", { target: "_blank", rel: "noopener", title: label, ariaLabel: label });
