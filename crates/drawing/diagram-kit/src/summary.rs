@@ -1,8 +1,10 @@
 //! The parts that the summaries of all diagrams share.
 
 use crate::plot::Plot;
+use figure::Measurement;
 use figure::panes::Label;
-use i18n::translate;
+use i18n::{tr, translate};
+use machine::Ratio;
 use scene::layout::LabelRequest;
 use scene::metrics::text_width;
 use scene::{Color, Point, Rect, Scene, Style, TextStyle};
@@ -136,6 +138,21 @@ pub fn draw_key(scene: &mut Scene, line: Rect, items: &[(Color, &str)]) {
         scene.fit_text(name, &[text], style);
         rest = others;
     }
+}
+
+/// Names message loss and crashes at the bottom of `area`, and returns the rest of it.
+pub fn draw_faults(loss: Ratio, has_crashes: bool, area: Rect, scene: &mut Scene) -> Rect {
+    let (has_loss, loss) = (loss > Ratio::ZERO, Measurement::share(loss.as_f64()));
+    let note = match (has_loss, has_crashes) {
+        (true, true) => tr!("Measured with {loss} message loss and crashes"),
+        (true, false) => tr!("Measured with {loss} message loss"),
+        (false, true) => tr!("Measured with crashes").to_owned(),
+        (false, false) => return area,
+    };
+    let style = scene.typography().note;
+    let (rest, line) = area.split_top(area.h - style.font.line_height());
+    scene.fit_text(line, &[&note], style);
+    rest
 }
 
 /// Outlines the place that the reader has chosen, if a control or another pane is beside the summary.
