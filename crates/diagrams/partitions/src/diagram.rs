@@ -12,6 +12,7 @@ use super::outcome::DetectorOutcome;
 use super::params::{DetectorPanel, Params, Size, Topic};
 use super::report::{COMPLETE, ReportInput};
 use super::run::{self, Run};
+use super::spectrum::Spectrum;
 use super::table::Table;
 use super::target::DetectorTarget;
 use super::topic::{TopicOutcome, classification};
@@ -33,16 +34,18 @@ use protocols::detector::estimate::Method;
 use scene::{Playback, Scene, Target};
 use sim::{Input, Intervention, NodeNames};
 
-/// The partitions diagram. Its only state outside the run is the table of faults.
+/// The partitions diagram. Its state outside the run comes from auxiliary runs.
 #[derive(Default)]
 pub struct Partitions {
     table: Table,
+    spectrum: Spectrum,
 }
 
 impl Partitions {
     fn picture<'a>(&'a self, at: RunAt<'a, Self>) -> Picture<'a> {
         let (RunAt { params, run, .. }, play) = (at, Playback::PAUSED);
-        Picture { params, run, truth: ground_truth(run), table: &self.table, play }
+        let Self { table, spectrum } = self;
+        Picture { params, run, truth: ground_truth(run), table, spectrum, play }
     }
 }
 
@@ -120,12 +123,17 @@ impl Diagram for Partitions {
     }
 
     fn on_new_run(&mut self, _params: &Params) {
-        self.table = Table::default();
+        *self = Self::default();
     }
 
-    /// Computes more of the table of faults while it is shown. Returns true if more remains.
-    fn work_auxiliary(&mut self, params: &Params, _run: &mut Run, events: u32) -> bool {
-        params.panel == DetectorPanel::Table && self.table.work(params, events)
+    fn on_intervention(&mut self) {
+        self.spectrum = Spectrum::default();
+    }
+
+    /// Computes more of the spectrum, and of the table while it is shown. Returns true if more remains.
+    fn work_auxiliary(&mut self, params: &Params, run: &mut Run, events: u32) -> bool {
+        params.topic == Topic::Faults && self.spectrum.work(params, run, events)
+            || params.panel == DetectorPanel::Table && self.table.work(params, events)
     }
 
     fn check_intervention(_params: &Params, input: &Input) -> Result<(), String> {

@@ -18,6 +18,7 @@ use super::params::{DetectorPanel, Params, Topic};
 use super::record::ProcessEventKind;
 use super::report::ReportInput;
 use super::run::Run;
+use super::spectrum::Spectrum;
 use super::table::Table;
 pub use cluster::{badge, unreliable_link};
 use diagram_kit::cast::{Fill, Node, Side, Status, Value};
@@ -49,6 +50,8 @@ pub struct Picture<'a> {
     pub truth: GroundTruth<'a>,
     /// The measurements for each kind of fault.
     pub table: &'a Table,
+    /// The runs with the other kinds of fault.
+    pub spectrum: &'a Spectrum,
     /// The state of the playback.
     pub play: Playback<'a>,
 }

@@ -16,7 +16,7 @@
 //! - `beats` chooses the actors and the key messages of the narration.
 //! - `topic` has the results of the other topics. `classes` classifies the detector. `stages` logs
 //!   the states of a heartbeat or a timeout, and `lifecycle` describes them.
-//! - `table` measures every detector under every kind of fault.
+//! - `table` measures every detector under every kind of fault, and `spectrum` repeats the run with each.
 //! - `belief` computes the probability that a silent process is up.
 //! - `draw`, `legend` and `target` hold the views, the legend symbols and the tooltips.
 //! - `sketch` records the run as a sketch, and the inputs of one node.
@@ -41,6 +41,7 @@ mod record;
 mod report;
 mod run;
 mod sketch;
+mod spectrum;
 mod stages;
 mod summary;
 mod table;
@@ -78,13 +79,18 @@ pub static ENTRY: Entry = Entry {
     panes: draw::PANES,
     labels: draw::LABELS,
     minor_labels: &[
-        "heading",
+        "key",
+        "trusted",
+        "suspected",
+        "both-suspected",
+        "detected",
         "healthy-sign",
         "degraded-sign",
         "flapping-sign",
         "one-way-sign",
         "full-sign",
     ],
+    retired_labels: &["heading"],
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     claims: &[

@@ -4,7 +4,7 @@ use super::params::{Direction, FaultPreset, FaultyLinks, Params};
 use machine::{Ratio, Time};
 
 /// Returns the parameters with the fault settings of a preset.
-fn with_preset(params: &Params, preset: FaultPreset) -> Params {
+pub fn with_preset(params: &Params, preset: FaultPreset) -> Params {
     let (loss, delay_ms, jitter_ms) = match preset {
         FaultPreset::Custom => return params.clone(),
         FaultPreset::Healthy => (Ratio::ZERO, 0, 0),

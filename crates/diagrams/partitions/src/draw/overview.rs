@@ -71,6 +71,8 @@ pub const PANES: &[Pane] = &[
     TIMELINE,
     Pane {
         is_default: false,
+        controls: &["base", "to"],
+        moves: false,
         ..pane(SUMMARY, tr!(const "Summary"), (330.0, 290.0))
             .about(tr!(const "A healthy link and four kinds of fault are seen from both ends."))
     },
@@ -88,7 +90,7 @@ pub fn draw(picture: &Picture<'_>, zoom: f32, scene: &mut Scene) {
         } else if pane.id == TIMELINE.id {
             draw_timeline(picture, area, zoom, scene);
         } else {
-            kinds::draw(kind, scene);
+            kinds::draw(picture, scene);
         }
     });
 }
