@@ -128,6 +128,7 @@ impl Diagram for Hol {
             flows: at.run.flows.as_ref(),
             packet_time: at.params.packet_time,
             one_way: at.params.link_config().one_way,
+            loss: at.params.loss,
             end,
         };
         picture.draw(frame, into);

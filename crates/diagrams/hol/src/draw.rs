@@ -10,7 +10,7 @@ use super::flows::Flows;
 use super::measure::Measurements;
 use super::run::Lane;
 use figure::Frame;
-use machine::Time;
+use machine::{Ratio, Time};
 use protocols::transport::TransportConfig;
 use scene::{Color, Rect, Scene, Style};
 
@@ -34,6 +34,8 @@ pub struct Picture<'a> {
     pub packet_time: Time,
     /// The one-way delay of the link.
     pub one_way: Time,
+    /// The probability that the link loses a packet at random.
+    pub loss: Ratio,
     /// The end time of the run.
     pub end: Time,
 }

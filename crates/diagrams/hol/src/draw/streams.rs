@@ -17,14 +17,16 @@ use crate::run::{BYTES, PacketRecord, QUIC, TCP};
 use crate::target::{HolTarget, TargetConstructor, lane_target};
 use crate::text;
 use diagram_kit::lanes::draw_axis;
-use diagram_kit::summary::{draw_label, mark_this_run, this_run_size};
+use diagram_kit::summary::{draw_faults, draw_label};
 use figure::Pane;
-use figure::panes::{Label, SUMMARY};
+use figure::panes::SUMMARY;
 use i18n::tr;
+pub use labels::LABELS;
 use machine::Time;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
+use scene::number::duration;
 use scene::{Color, Hit, PlacedPane, Point, Rect, Scene, Shape, Style, TextStyle};
 use sim::LossReason;
 use std::cmp::Reverse;
@@ -119,16 +121,11 @@ pub const PANES: &[Pane] = &[
     },
     Pane {
         is_default: false,
+        controls: &["k", "d", "loss"],
         ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 290.0)).about(
             tr!(const "A lost packet stalls every stream over TCP, and only its own over QUIC."),
         )
     },
-];
-
-/// The labels that an author can rename, in the order of the transports.
-pub const LABELS: &[Label] = &[
-    Label { id: "tcp", text: tr!(const "TCP (HTTP/2)") },
-    Label { id: "quic", text: tr!(const "QUIC (HTTP/3)") },
 ];
 
 /// Draws one pane. The summary has no time axis and no annotations.
@@ -136,6 +133,7 @@ pub fn draw(picture: &Picture<'_>, pane: PlacedPane, scene: &mut Scene) {
     let (is_summary, has_quic) = (pane.id == SUMMARY, pane.id != TCP_PANE);
     let canvas =
         pane.area.centered(pane.area.w, pane.area.h.min(if has_quic { 600.0 } else { 300.0 }));
+    let canvas = if is_summary { draw_faults(picture.loss, false, canvas, scene) } else { canvas };
     let (margin, names_width, status_width, packet_width, text_size) = match canvas.is_narrow() {
         true => (3.0, 60.0, 72.0, 38.0, 13.0),
         false => (11.0, 74.0, 176.0, 46.0, 14.0),
@@ -148,6 +146,10 @@ pub fn draw(picture: &Picture<'_>, pane: PlacedPane, scene: &mut Scene) {
     let rows = [heading, Share(1.0), below, quic[0], quic[1], axis];
     let [tcp_heading, tcp, _, quic_heading, quic, axis] = canvas.inset(margin, 0.0).rows(rows, 0.0);
     let (from, to) = window(picture, canvas.is_narrow());
+    let (label, value) = (labels::ROUND_TRIP.shown(scene), duration(2 * picture.one_way.as_us()));
+    let round_trip = if label.is_empty() { label } else { tr!("{label}: {value}") };
+    let note_style = TextStyle::new(text_size).muted().end();
+    let round_trip_width = text_width(&round_trip, note_style.font).min(canvas.w / 2.0);
     let transports = [(TCP, tcp_heading, tcp), (QUIC, quic_heading, quic)];
     for &(transport, heading, area) in &transports[..=usize::from(has_quic)] {
         let columns = [Fixed(names_width), Share(1.0), Fixed(packet_width), Fixed(status_width)];
@@ -159,10 +161,10 @@ pub fn draw(picture: &Picture<'_>, pane: PlacedPane, scene: &mut Scene) {
         let (heading, style) =
             (Rect { h: 20.0, ..heading }, TextStyle::new(text_size + 3.0).bold());
         if is_summary {
-            let (name, mark) = heading.split_left(heading.w - this_run_size(scene).0);
+            let (name, note) = heading.split_left(heading.w - round_trip_width);
             draw_label(scene, name, (&LABELS[transport], &[]), style);
             if transport == TCP {
-                mark_this_run(scene, mark.center());
+                scene.fit_text(note, &[&round_trip], note_style);
             }
             panel.draw_rows(scene);
             continue;

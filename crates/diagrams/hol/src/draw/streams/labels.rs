@@ -4,17 +4,40 @@ use super::{LABEL_HEIGHT, Panel, STATUS_GAP};
 use crate::awaited::{awaited_number, own_missing_packet};
 use crate::draw::Picture;
 use crate::text;
+use diagram_kit::summary::draw_wordings;
+use figure::panes::Label;
 use i18n::tr;
 use machine::Time;
 use scene::number::duration;
 use scene::{Color, Point, Rect, Scene, Style};
 
+const STREAM: Label = Label { id: "stream", text: tr!(const "Stream") };
+const STALLED: Label = Label { id: "stalled", text: tr!(const "stalled by its own loss") };
+const BLOCKED: Label = Label { id: "blocked", text: tr!(const "stalled behind another packet") };
+const FLOWING: Label = Label { id: "flowing", text: tr!(const "flowing") };
+const DONE: Label = Label { id: "done", text: tr!(const "done") };
+const NO_DATA: Label = Label { id: "no-data", text: tr!(const "no data") };
+pub const ROUND_TRIP: Label = Label { id: "round-trip", text: tr!(const "Round trip") };
+
+/// The labels that an author can rename. The first two are in the order of the transports.
+pub const LABELS: &[Label] = &[
+    Label { id: "tcp", text: tr!(const "TCP (HTTP/2)") },
+    Label { id: "quic", text: tr!(const "QUIC (HTTP/3)") },
+    STREAM,
+    ROUND_TRIP,
+    STALLED,
+    BLOCKED,
+    FLOWING,
+    DONE,
+    NO_DATA,
+];
+
 /// The state of a stream, with its wordings.
 #[derive(PartialEq)]
 struct Status {
+    label: Label,
     long: String,
     short: String,
-    is_stalled: bool,
 }
 
 impl Panel<'_> {
@@ -31,7 +54,11 @@ impl Panel<'_> {
         for stream in (0..self.picture.workload.streams).step_by(streams_per_label) {
             let (y, number) = (self.rows.y(stream as usize), stream + 1);
             let (name, _) = self.line_at(y).split_left(self.rows.rect.x - self.area.x);
-            scene.fit_text(name, &[&tr!("Stream {number}"), &number.to_string()], self.text);
+            let renamed = STREAM.renamed(scene).map(|it| format!("{it} {number}"));
+            let long = renamed.unwrap_or_else(|| tr!("Stream {number}"));
+            let short =
+                if STREAM.renamed(scene).is_none() { number.to_string() } else { String::new() };
+            scene.fit_text(name, &[long.trim_start(), &short], self.text);
             statuses.push((y, self.status(stream)));
         }
         for group in statuses.chunk_by(|(_, a), (_, b)| a == b && streams_per_label == 1) {
@@ -43,15 +70,22 @@ impl Panel<'_> {
             }
             let line = self.line_at(top.midpoint(*bottom));
             let (_, room) = line.split_left(self.status_x() - line.x);
-            if status.is_stalled {
-                scene.fit_text(
-                    room,
-                    &[&status.long, &status.short, tr!("stalled")],
-                    self.text.bold(),
-                );
+            // An author's text may wrap beside the rows that share it.
+            let spare = bottom - top + self.rows.height() - line.h;
+            let room = if status.label.renamed(scene).is_some() {
+                room.inset(0.0, -spare.max(0.0) / 2.0)
             } else {
-                scene.fit_text(room, &[&status.long, &status.short], self.text);
-            }
+                room
+            };
+            let is_stalled = [STALLED, BLOCKED].contains(&status.label);
+            let (last, style) =
+                if is_stalled { (tr!("stalled"), self.text.bold()) } else { ("", self.text) };
+            draw_wordings(
+                scene,
+                room,
+                (&status.label, &[&status.long, &status.short, last]),
+                style,
+            );
         }
     }
 
@@ -65,24 +99,27 @@ impl Panel<'_> {
         let next_frame = stream + delivered as u32 * workload.streams;
         let own =
             is_stalled.then(|| own_missing_packet(workload, lane, next_frame, *now)).flatten();
-        let (long, short) = if let Some(lost) = own.filter(|packet| packet.is_lost_by(*now)) {
+        let (label, long, short) = if let Some(lost) = own.filter(|it| it.is_lost_by(*now)) {
             let packet = lost.shown_number();
-            (tr!("stalled: needs {packet}"), tr!("needs {packet}"))
+            (STALLED, tr!("stalled: needs {packet}"), tr!("needs {packet}"))
         } else if is_stalled {
             let packet = awaited_number(workload, lane, next_frame, *now);
-            (tr!("stalled behind {packet}"), tr!("behind {packet}"))
+            (BLOCKED, tr!("stalled behind {packet}"), tr!("behind {packet}"))
         } else if !is_done && !self.releases(stream).is_empty() {
-            (tr!("delivering held data").to_owned(), tr!("flowing").to_owned())
+            (FLOWING, tr!("delivering held data").to_owned(), tr!("flowing").to_owned())
         } else if is_done && stall > Time::ZERO {
-            (
-                tr!("done, stalled for {stall}", stall = duration(stall.as_us())),
-                tr!("done").to_owned(),
-            )
-        } else if is_done {
-            (String::new(), tr!("done").to_owned())
+            let stall = duration(stall.as_us());
+            (DONE, tr!("done, stalled for {stall}"), tr!("done").to_owned())
         } else {
-            (String::new(), if delivered == 0 { tr!("no data") } else { tr!("flowing") }.to_owned())
+            let label = if is_done {
+                DONE
+            } else if delivered == 0 {
+                NO_DATA
+            } else {
+                FLOWING
+            };
+            (label, String::new(), i18n::translate(label.text).to_owned())
         };
-        Status { long, short, is_stalled }
+        Status { label, long, short }
     }
 }
