@@ -2,6 +2,7 @@
 //!
 //! *Evidence* is a lease, or the votes that elected a Raft leader.
 
+mod labels;
 mod states;
 mod timeline;
 
@@ -13,9 +14,9 @@ use diagram_kit::parts::symbols::{self, MIDDLE, symbol};
 use figure::panes::SUMMARY;
 use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol, Pane};
 use i18n::tr;
+pub use labels::LABELS;
 use machine::Time;
 use scene::{Color, Rect, Scene, Style};
-pub use states::LABELS;
 use store_kit::cluster::{DrawContext, shared_view};
 
 /// The panes, in the order of their places.
@@ -25,6 +26,7 @@ pub const PANES: &[Pane] = &[
     ),
     Pane {
         is_default: false,
+        controls: &["lease", "pause", "loss"],
         ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 290.0))
             .about(tr!(const "A lease passes through the states of a state machine."))
     },

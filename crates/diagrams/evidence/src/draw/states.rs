@@ -5,6 +5,7 @@
 //! that matter most have a large box. In a small one, a lease takes the place of the description.
 
 use super::Picture;
+use super::labels::{self, ARROWS, LABELS, NOTES};
 use crate::params::Validator;
 use crate::target::EvidenceTarget;
 use crate::{lifetime, text};
@@ -12,23 +13,13 @@ use consistency::analysis::evidence::{EvidenceKind, State};
 use diagram_kit::bars;
 use diagram_kit::parts::label::labelled_box;
 use diagram_kit::state_diagram::{draw_transition, glide};
-use diagram_kit::summary::{draw_wordings, mark_this_run, this_run_size};
+use diagram_kit::summary::draw_wordings;
 use figure::names::node::marked;
-use figure::panes::Label;
 use i18n::{tr, translate};
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Point, Rect, Scene, Style, number};
-
-/// The names of the boxes that an author can rename, in the order of [`layout`].
-pub const LABELS: &[Label] = &[
-    Label { id: "granted", text: tr!(const "1. Granted (Generated)") },
-    Label { id: "received", text: tr!(const "2. Received (Validated)") },
-    Label { id: "expiring", text: tr!(const "4. Expiring") },
-    Label { id: "active", text: tr!(const "3. Active") },
-    Label { id: "expired", text: tr!(const "5. Expired") },
-    Label { id: "revoked", text: tr!(const "Revoked") },
-];
+use scene::{Color, Hit, Rect, Scene, Style, number};
+use store_kit::cluster::draw_fault_note;
 
 /// The number of recent leases that are tokens.
 const TOKENS_MAX: usize = 6;
@@ -89,8 +80,6 @@ fn title(state: State) -> &'static str {
 struct StateBox {
     state: State,
     rect: Rect,
-    /// The lines for the name and the description.
-    lines: [Rect; 2],
     /// The place of a lease.
     slot: Rect,
 }
@@ -113,21 +102,19 @@ fn layout(picture: &Picture<'_>, area: Rect, line_height: f32) -> [StateBox; 6] 
         let is_large = matches!(color, Some(Color::Green | Color::Red));
         let rect = cell.centered(cell.w, line_height * if is_large { 7.5 } else { 3.3 });
         let margin = if is_large { (rect.h - 4.8 * line_height) / 4.0 } else { 0.0 };
-        let (head, rest) =
-            rect.split_top(if is_large { 2.0 * (line_height + margin) } else { rect.h });
-        let text = head.centered(head.w - 6.0, line_height * if is_large { 2.0 } else { 2.3 });
-        let lines = [0, 1].map(|line| text.row(line, 2, 0.0));
-        let (slot, _) = rest.split_top(rest.h - margin.max(5.0));
-        let slot =
-            if is_large { slot.inset(margin.max(6.0), 0.0) } else { lines[1].inset(3.0, -1.0) };
-        StateBox { state, rect, lines, slot }
+        let head = if is_large { 2.0 * (line_height + margin) } else { rect.h / 2.0 - 1.0 };
+        let (_, rest) = rect.split_top(head);
+        let (slot, _) = rest.split_top(rest.h - margin.max(6.0));
+        let slot = slot.inset(margin.max(6.0), 0.0);
+        StateBox { state, rect, slot }
     })
 }
 
 /// Draws the state machine into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (params, style) = (picture.context.params, bars::label_style(scene));
-    let boxes = layout(picture, Rect { h: area.h - 8.0, ..area }, style.font.line_height());
+    let report = picture.context.monitor.report(picture.context.run, Time::MAX);
+    let boxes = layout(picture, draw_fault_note(&report, area, scene), style.font.line_height());
     draw_transitions(picture, &boxes.each_ref().map(|it| it.rect), scene);
     let slot_of = |state| boxes[boxes.iter().position(|it| it.state == state).unwrap_or(5)].slot;
     let mut tokens: Vec<(usize, State, Rect)> = Vec::new();
@@ -140,7 +127,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
             tokens.push((lease, state, rect));
         }
     }
-    for (index, &StateBox { state, rect, lines, .. }) in boxes.iter().enumerate() {
+    for (index, &StateBox { state, rect, slot }) in boxes.iter().enumerate() {
         let (color, keys) = meaning(state, params.checks);
         let wordings: Vec<_> = keys.iter().map(|key| translate(key)).collect();
         match color {
@@ -154,26 +141,26 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
             .map_or(name.to_owned(), |number| tr!("numbered title" => "{number}. {name}"));
         let style = if color.is_some() { style.middle() } else { style.middle().muted() };
         let long = if index < 2 { translate(LABELS[index].text) } else { &title };
-        // A thumbnail has no descriptions, so a name is in the middle of the room above any lease.
-        let is_bare = Label::THIS_RUN.is_hidden(scene);
-        let token = tokens.iter().find(|(.., token)| token.overlaps(rect));
-        let free = token.map_or(rect, |(.., token)| Rect { h: token.y - rect.y, ..rect });
-        let room = if is_bare { free.centered(lines[0].w, lines[0].h) } else { lines[0] };
-        draw_wordings(scene, room, (&LABELS[index], &[long, &title]), style.bold());
-        if !is_bare && !tokens.iter().any(|(.., token)| token.contains(lines[1].center())) {
-            scene.fit_text(lines[1], &wordings, style);
+        let is_occupied = tokens.iter().any(|(.., token)| token.overlaps(slot));
+        let room =
+            if is_occupied { Rect { h: slot.y - rect.y, ..rect } } else { rect }.inset(3.0, 1.0);
+        let (label, note, line) =
+            (&LABELS[index], &LABELS[NOTES + index], style.font.line_height());
+        let [above, below] =
+            [(label, style.bold()), (note, style)].map(|(it, style)| match it.renamed(scene) {
+                Some("") => 0.0,
+                Some(text) => style.font.wrapped_height(text, room.w),
+                None => line,
+            });
+        let below = if room.h < 1.8 * line && above > 0.0 { 0.0 } else { below };
+        let lines = room.centered(room.w, room.h.min(above + below));
+        let (top, bottom) = lines.split_top(above.min(lines.h - below.min(line)));
+        draw_wordings(scene, top, (label, &[long, &title]), style.bold());
+        if below > 0.0 {
+            draw_wordings(scene, bottom, (note, &wordings), style);
         }
         let target = EvidenceTarget::Stage(text::state_symbol(state));
         scene.add_hit(Hit::new(target, tr!("{name}: {meaning}", meaning = wordings[0]), rect));
-    }
-    // The summary marks the state of the oldest lease that it shows.
-    if let Some((_, state, _)) = tokens.last() {
-        let rect = boxes[boxes.iter().position(|it| it.state == *state).unwrap_or(5)].rect;
-        let (width, height) = this_run_size(scene);
-        let at = Point::new(rect.x + width / 2.0, rect.bottom() + height / 2.0 - 3.0);
-        if scene.bounds().covers(Rect::around(at, width / 2.0, height / 2.0 - 3.0)) {
-            mark_this_run(scene, at);
-        }
     }
     for (lease, state, rect) in tokens {
         draw_token(picture, lease, state, rect, scene);
@@ -209,8 +196,10 @@ fn draw_transitions(picture: &Picture<'_>, boxes: &[Rect; 6], scene: &mut Scene)
         ),
         ((active, ended), -1.0, early_end, style),
     ];
-    for (ends, shift, wordings, style) in transitions {
-        let rect = draw_transition(scene, ends, shift, wordings, style);
+    for ((ends, shift, wordings, style), label) in transitions.into_iter().zip(&LABELS[ARROWS..]) {
+        let renamed = label.renamed(scene).map(str::to_owned);
+        let shown = renamed.as_deref().map_or(wordings.to_vec(), |it| vec![it]);
+        let rect = draw_transition(scene, ends, shift, &shown, style);
         let label = tr!("Change of state: {change}", change = wordings[0]);
         scene.add_hit(Hit::pointer_only(EvidenceTarget::Transition, label, rect));
     }
@@ -228,32 +217,40 @@ fn draw_token(picture: &Picture<'_>, lease: usize, state: State, rect: Rect, sce
     let is_rejected = ledger.refused.iter().any(|(_, epoch)| *epoch == evidence.epoch);
     let lifetime = lifetime::real_duration(picture.context.params);
     let left = (evidence.renewed + lifetime).saturating_sub(picture.now);
-    let (long, short, ink) = match (evidence.end_time(), late) {
+    let (label, long, short) = match (evidence.end_time(), late) {
         (Some(_), Some(late)) => {
             let late = duration(late);
-            (tr!("used {late} too late"), tr!("used {late} late"), Color::Red)
+            (Some(labels::USED_LATE), tr!("used {late} too late"), tr!("used {late} late"))
         }
-        (Some(_), _) if is_rejected => {
-            (tr!("the storage rejected it").into(), tr!("lease" => "rejected").into(), Color::Ink)
-        }
-        (Some(_), _) if is_relied_on => {
-            (tr!("{holder} still relies on it"), tr!("still in use").into(), Color::Red)
-        }
-        (Some(ended), _) => (
-            tr!("ended at {time}", time = duration(ended)),
-            tr!("lease" => "ended").into(),
-            Color::Muted,
+        (Some(_), _) if is_rejected => (
+            Some(labels::REJECTED),
+            tr!("the storage rejected it").into(),
+            tr!("lease" => "rejected").into(),
         ),
+        (Some(_), _) if is_relied_on => (
+            Some(labels::RELIED_ON),
+            tr!("{holder} still relies on it"),
+            tr!("still in use").into(),
+        ),
+        (Some(ended), _) => {
+            let time = duration(ended);
+            (Some(labels::ENDED), tr!("ended at {time}"), tr!("lease" => "ended").into())
+        }
         (None, _) if evidence.kind == EvidenceKind::Votes => {
-            (tr!("has no time limit").into(), tr!("no limit").into(), Color::Ink)
+            (Some(labels::UNLIMITED), tr!("has no time limit").into(), tr!("no limit").into())
         }
-        (None, _) => {
-            let seconds = number::seconds(left.as_us(), 1);
-            (String::new(), tr!("{seconds} s left"), Color::Ink)
-        }
+        (None, _) => (
+            None,
+            String::new(),
+            tr!("{seconds} s left", seconds = number::seconds(left.as_us(), 1)),
+        ),
     };
+    let is_misused = [Some(labels::USED_LATE), Some(labels::RELIED_ON)].contains(&label);
+    let ink = if is_misused { Color::Red } else { Color::Ink };
+    let renamed = label.and_then(|it| it.renamed(scene)).map(str::to_owned);
+    let (long, short) = renamed.map_or((long, short), |it| (String::new(), it));
     let is_large = rect.h >= 2.0 * style.font.line_height();
-    let outline = Style::stroke(if ink == Color::Red { ink } else { Color::Ink }, 1.25);
+    let outline = Style::stroke(ink, 1.25);
     let name = match evidence.kind {
         EvidenceKind::Lock => tr!("{holder}'s lease"),
         _ => tr!("{holder}'s term {term}", term = evidence.epoch),
