@@ -41,9 +41,12 @@ pub const PANES: &[Pane] = &[
     .about(tr!(const "Replicas exchange heartbeats, and answer their clients.")),
     Pane { place: Place::Below, ..pane(TIMELINE, tr!(const "Timeline"), (300.0, 100.0)) }
         .about(tr!(const "A timeline compares one replica's mode with the state of the network.")),
-    Pane { is_default: false, ..pane(SUMMARY, tr!(const "State machine"), (240.0, 260.0)) }.about(
-        tr!(const "A state machine shows the modes, and the evidence for each change of mode."),
-    ),
+    Pane {
+        is_default: false,
+        controls: &["mode", "wait", "loss"],
+        ..pane(SUMMARY, tr!(const "State machine"), (240.0, 260.0))
+    }
+    .about(tr!(const "A state machine shows the modes, and the evidence for each change of mode.")),
 ];
 
 const fn pane(id: &'static str, label: &'static str, size_min: (f32, f32)) -> Pane {
@@ -206,7 +209,7 @@ impl<'a> Picture<'a> {
         scene.draw_panes(&mut |pane, scene| match pane.id {
             STAGE => stage::draw(self, followed, scene),
             TIMELINE => timeline::draw_followed(self, pane, followed, window, scene),
-            _ => state_machine::draw(self, followed, scene),
+            _ => state_machine::draw(self, scene),
         });
     }
 

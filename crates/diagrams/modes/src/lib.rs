@@ -91,6 +91,8 @@ pub static ENTRY: Entry = Entry {
         "degraded-ap-note",
         "recovery-note",
         "floor-note",
+        "to-degraded-note",
+        "from-degraded-note",
         "back-to-degraded",
         "to-normal",
         "to-floor",

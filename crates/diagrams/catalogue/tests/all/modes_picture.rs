@@ -88,10 +88,10 @@ fn the_summary_marks_the_state_of_the_run_and_follows_the_settings() {
         ("part=middle", 1_700, "state:floor"),
     ] {
         let scene = start(&format!("panes=summary&{keys}"), ms, (700.0, 400.0));
-        let (_, mark) = texts(&scene).find(|(text, _)| text == "this run").expect("a mark");
-        let states = scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("state:"));
-        let nearest = states.min_by_key(|hit| hit.rect.distance(mark) as u32).expect("a state");
-        assert_eq!(nearest.target.as_str(), state, "{keys} at {ms} ms");
+        // A tag names the replicas in a state, and may hang at a corner of its box.
+        let names_b = |text: &str| text.split(", ").any(|name| name == "B");
+        let mut tags = texts(&scene).filter(|(text, _)| names_b(text));
+        assert!(tags.any(|(_, at)| area(&scene, state).distance(at) < 8.0), "{keys} at {ms} ms");
     }
 }
 

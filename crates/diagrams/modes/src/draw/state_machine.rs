@@ -13,14 +13,14 @@ use crate::params::Policy;
 use crate::periods::{self, DEGRADED, FLOOR, Floor, MODE_IDS, NORMAL, RECOVERY};
 use crate::target::ModesTarget;
 use diagram_kit::bars;
-use diagram_kit::parts::label::is_free;
-use diagram_kit::summary::{draw_label, draw_wordings, mark_this_run, this_run_size};
+use diagram_kit::summary::{draw_label, draw_wordings, outline_choice};
 use i18n::{tr, translate};
 use labels::{AP_LABEL, CP_LABEL};
-use machine::{NodeId, NodeSet};
+use machine::NodeSet;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::{Color, Hit, Point, Rect, Scene, Style};
+use store_kit::cluster::draw_fault_note;
 
 /// The largest size of the drawing, with ordinary and with large text.
 const SIZE_MAX: (f32, f32) = (440.0, 380.0);
@@ -48,9 +48,9 @@ struct Boxes {
 }
 
 impl Boxes {
-    fn new(scene: &Scene) -> Self {
+    fn new(area: Rect, scene: &Scene) -> Self {
         let (w, h) = if scene.is_roomy() { ROOMY_SIZE_MAX } else { SIZE_MAX };
-        let area = scene.bounds().inset(1.0, 1.0).centered(w, h);
+        let area = area.inset(1.0, 1.0).centered(w, h);
         let (body, _) = area.split_left(area.w - RETURN_MARGIN);
         let state_min = if scene.is_roomy() { 50.0 } else { 39.0 };
         let state = Fixed((area.h * 0.14).max(state_min));
@@ -76,9 +76,9 @@ struct StateMachine<'a> {
 }
 
 /// Draws the state machine into the present pane.
-pub fn draw(picture: &Picture<'_>, followed: NodeId, scene: &mut Scene) {
-    let machine =
-        StateMachine { picture, boxes: Boxes::new(scene), floor: Floor::of(&picture.periods) };
+pub fn draw(picture: &Picture<'_>, scene: &mut Scene) {
+    let boxes = Boxes::new(draw_fault_note(&picture.whole_run, scene.bounds(), scene), scene);
+    let machine = StateMachine { picture, boxes, floor: Floor::of(&picture.periods) };
     machine.draw_arrows(scene);
     machine.draw_floor(scene);
     let policy = picture.params.policy;
@@ -87,7 +87,6 @@ pub fn draw(picture: &Picture<'_>, followed: NodeId, scene: &mut Scene) {
     {
         machine.draw_mode(scene, state);
     }
-    machine.mark_run(scene, followed);
 }
 
 impl StateMachine<'_> {
@@ -159,6 +158,9 @@ impl StateMachine<'_> {
             NodeSet::default()
         };
         let (rect, title) = (self.rect(mode, policy), self.draw_box(scene, state));
+        if is_used && mode == DEGRADED {
+            outline_choice(scene, rect, bars::corner_radius(rect));
+        }
         if !members.is_empty() {
             self.draw_members(scene, members, (rect, title));
         }
@@ -194,8 +196,11 @@ impl StateMachine<'_> {
         let center = if rect.right() - title.right() >= 2.0 * dx + 7.0 {
             Point::new(rect.right() - dx - 4.0, rect.y + dy + 3.0)
         } else if self.boxes.degraded.contains(&rect) {
-            self.outer_corner(rect, (dx, dy), 0.0)
-        } else if rect == self.boxes.normal && rect.right() + 2.0 * dx < scene.bounds().right() {
+            // No arrow's label needs this outer corner.
+            let x = if rect == self.boxes.degraded[0] { rect.x + dx } else { rect.right() - dx };
+            let is_below = self.picture.params.skips_recovery();
+            Point::new(x, if is_below { rect.bottom() + dy - 4.0 } else { rect.y - dy + 4.0 })
+        } else if rect != self.boxes.recovery && rect.right() + 2.0 * dx < scene.bounds().right() {
             Point::new(rect.right() + dx - 1.0, rect.y + dy + 1.0)
         } else {
             let x = (rect.right() + dx - 8.0).min(scene.bounds().right() - dx - 1.0);
@@ -206,17 +211,12 @@ impl StateMachine<'_> {
         scene.text_middle(center, text, style);
     }
 
-    /// Returns the centre of a tag with these half sizes, at a distance from that outer corner of a
-    /// degraded box which no arrow's label needs.
-    fn outer_corner(&self, rect: Rect, (dx, dy): (f32, f32), distance: f32) -> Point {
-        let x = if rect == self.boxes.degraded[0] { rect.x + dx } else { rect.right() - dx };
-        let reach = dy - 4.0 + distance;
-        let is_below = self.picture.params.skips_recovery();
-        Point::new(x, if is_below { rect.bottom() + reach } else { rect.y - reach })
-    }
-
     fn draw_floor(&self, scene: &mut Scene) {
-        self.draw_box(scene, (FLOOR, self.picture.params.policy));
+        let title = self.draw_box(scene, (FLOOR, self.picture.params.policy));
+        let members = periods::members(&self.picture.current, DEGRADED);
+        if self.floor == Floor::Reached && !members.is_empty() {
+            self.draw_members(scene, members, (self.boxes.floor, title));
+        }
         let (label, symbol) = match self.floor {
             Floor::Above => {
                 (tr!("Floor, if no side has a majority: all replicas are degraded."), "")
@@ -228,26 +228,5 @@ impl StateMachine<'_> {
         };
         let hit = Hit::pointer_only(ModesTarget::State(MODE_IDS[FLOOR]), label, self.boxes.floor);
         scene.add_hit(hit.symbol(symbol));
-    }
-
-    /// Marks the floor if the system is there, and otherwise the mode of the followed replica.
-    fn mark_run(&self, scene: &mut Scene, followed: NodeId) {
-        let current = &self.picture.current;
-        let mut running = [&current[followed.index()]].into_iter().chain(current);
-        let mode = match running.find(|it| it.is_up()) {
-            Some(period) if self.floor != Floor::Reached => period.mode as usize,
-            _ => FLOOR,
-        };
-        let (policy, (width, height)) = (self.picture.params.policy, this_run_size(scene));
-        let rect = self.rect(mode, policy);
-        let half @ (dx, dy) = (width / 2.0, height / 2.0);
-        let center = if mode == DEGRADED {
-            let is_taken =
-                !is_free(scene, Rect::around(self.outer_corner(rect, half, 0.0), dx, dy - 3.0));
-            self.outer_corner(rect, half, if is_taken { height - 1.0 } else { 0.0 })
-        } else {
-            Point::new((rect.x + 4.0).max(scene.bounds().x + width) - dx, rect.center().y)
-        };
-        mark_this_run(scene, center);
     }
 }

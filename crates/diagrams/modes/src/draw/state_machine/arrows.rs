@@ -1,13 +1,14 @@
 //! Draws the transitions of the state machine, each with its evidence.
 
 use super::StateMachine;
-use super::labels::{FROM_DEGRADED, FROM_FLOOR, RELAPSE, TO_DEGRADED, TO_FLOOR, TO_NORMAL};
+use super::labels::{
+    CHOICE, FROM_DEGRADED, FROM_FLOOR, HEALS, RELAPSE, TO_DEGRADED, TO_FLOOR, TO_NORMAL,
+};
 use crate::diagram::duration_text;
 use crate::params::Policy;
 use crate::target::ModesTarget;
-use diagram_kit::parts::label::try_fit;
 use diagram_kit::state_diagram::draw_arrow;
-use diagram_kit::summary::draw_wordings;
+use diagram_kit::summary::{draw_label, draw_wordings};
 use figure::panes::Label;
 use i18n::tr;
 use machine::Time;
@@ -70,12 +71,12 @@ impl StateMachine<'_> {
         let lower = self.gap(boxes.degraded[0], boxes.recovery);
         let time = unbroken_duration(params.detection);
         let lost = [&*tr!("no majority for {time}"), tr!("timeout")];
-        self.draw_fork(scene, upper, (&TO_DEGRADED, &lost));
+        self.draw_fork(scene, upper, (&TO_DEGRADED, &lost), &CHOICE);
         let regained = [tr!("hears a majority"), tr!("majority")];
         if params.skips_recovery() {
             self.draw_returns(scene, upper, (&FROM_DEGRADED, &regained));
         } else {
-            self.draw_fork(scene, lower, (&FROM_DEGRADED, &regained));
+            self.draw_fork(scene, lower, (&FROM_DEGRADED, &regained), &HEALS);
             let lost_again = [tr!("loses the majority"), tr!("timeout")];
             self.draw_returns(scene, lower, (&RELAPSE, &lost_again));
             self.draw_end_of_recovery(scene);
@@ -90,22 +91,28 @@ impl StateMachine<'_> {
         draw_evidence(scene, top.beside(right, false), (&FROM_FLOOR, &rise));
     }
 
-    /// Draws an arrow down on each side. They share their label, because the policy is no evidence.
-    fn draw_fork(&self, scene: &mut Scene, gap: Gap, evidence: Evidence<'_>) {
-        let [left, right] = [Policy::Cp, Policy::Ap].map(|policy| {
-            let x = self.x(policy, self.boxes.spread);
-            draw_transition(scene, &gap.down(x), evidence.1[0]);
-            x
-        });
+    /// Draws an arrow down on each side of a label and its note. The arrows share the label, because
+    /// the policy is no evidence.
+    fn draw_fork(&self, scene: &mut Scene, gap: Gap, evidence: Evidence<'_>, note: &Label) {
+        let (style, renamed) = (scene.typography().note, evidence.0.renamed(scene));
+        // The built-in note belongs to the built-in label.
+        let is_alone = renamed.is_some() && note.renamed(scene).is_none();
+        let remark = if is_alone { String::new() } else { note.shown(scene) };
+        let texts = [renamed.unwrap_or(evidence.1[0]), &remark];
+        let width = texts.map(|it| text_width(it, style.font)).into_iter().fold(0.0, f32::max);
+        let distance = (width / 2.0 + LABEL_GAP + 2.0).max(2.0 * PAIR_GAP).min(self.boxes.spread);
+        let [left, right] = [Policy::Cp, Policy::Ap].map(|policy| self.x(policy, distance));
         let mut room = gap.between(left, right);
-        let (note, style) = (tr!("CP or AP by design"), scene.typography().note);
-        let line = style.font.line_height();
-        let height = line + style.font.wrapped_height(evidence.1[0], room.w);
-        let has_note = *evidence.0 == TO_DEGRADED && evidence.0.renamed(scene).is_none();
-        if has_note && height <= room.h && text_width(note, style.font) <= room.w {
-            let below;
-            (room, below) = room.centered(room.w, height).split_top(height - line);
-            try_fit(scene, gap.between(left - 3.0, right + 3.0), below.center(), &[note], style);
+        let [above, below] = texts.map(|it| style.font.wrapped_height(it, room.w));
+        let fits = above + below <= room.h && text_width(&remark, style.font) <= room.w;
+        if !remark.is_empty() && (fits || note.renamed(scene).is_some()) {
+            let lines = room.centered(room.w, room.h.min(above + below));
+            let rest;
+            (room, rest) = lines.split_top(lines.h * above / (above + below));
+            draw_label(scene, rest, (note, &[]), style);
+        }
+        for x in [left, right] {
+            draw_transition(scene, &gap.down(x), evidence.1[0]);
         }
         draw_evidence(scene, (room, Anchor::Middle), evidence);
     }

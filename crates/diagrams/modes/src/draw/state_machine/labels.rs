@@ -26,6 +26,8 @@ pub const RELAPSE: Label = Label { id: "back-to-degraded", text: tr!(const "lose
 pub const TO_NORMAL: Label = Label { id: "to-normal", text: tr!(const "caught up") };
 pub const TO_FLOOR: Label = Label { id: "to-floor", text: tr!(const "no side has a majority") };
 pub const FROM_FLOOR: Label = Label { id: "from-floor", text: tr!(const "a majority recovers") };
+pub const CHOICE: Label = Label { id: "to-degraded-note", text: tr!(const "CP or AP by design") };
+pub const HEALS: Label = Label { id: "from-degraded-note", text: tr!(const "(partition heals)") };
 
 /// All labels.
 pub const LABELS: &[Label] = &[
@@ -40,7 +42,9 @@ pub const LABELS: &[Label] = &[
     RECOVERY_NOTE,
     FLOOR_NOTE,
     TO_DEGRADED,
+    CHOICE,
     FROM_DEGRADED,
+    HEALS,
     RELAPSE,
     TO_NORMAL,
     TO_FLOOR,
