@@ -72,6 +72,11 @@ impl AttemptView<'_> {
         self.attempt.is_ok_and(|it| it.ending(self.now) == Some(Ending::Taken))
     }
 
+    /// Returns true if the server has all the evidence that the mechanism requires.
+    pub fn is_complete(&self) -> bool {
+        self.attempt.is_ok_and(|it| !it.lacks_evidence(self.now))
+    }
+
     /// Draws the bar of a wait.
     fn draw_wait(waited: Time, wait: Wait, area: Rect, scene: &mut Scene) {
         let bar = area.centered(area.w, area.h.min(28.0));
@@ -96,7 +101,7 @@ impl AttemptView<'_> {
     /// Draws the evidence that the mechanism requires, with every piece in its slot.
     pub fn draw_complete(&self, area: Rect, scene: &mut Scene) {
         let count = self.attempt.ok().or(self.next).map_or(1, |it| it.needed.max(1));
-        let row = slot_row(area, area.h.max(30.0), count, Anchor::Start);
+        let row = slot_row(area, area.h.max(30.0), count, Anchor::Middle);
         for rect in (0..count).map(|index| row.column(index, count, SLOT_GAP)) {
             draw_slot(scene, rect, Some(Worth::Valid));
             scene.mark(rect.center(), Shape::Check, 4.5, Style::stroke(Color::Ink, 2.0));
@@ -176,25 +181,6 @@ impl AttemptView<'_> {
         let detail = describe(attempt, self.is_taken());
         let label = tr!("title and description" => "{title}. {detail}");
         (detail, label)
-    }
-
-    /// Draws the action in a box of its own, and returns its accessible name.
-    pub fn draw_action(&self, rect: Rect, scene: &mut Scene) -> String {
-        let ([status, _], (sentence, label)) = (self.status(), self.action());
-        match self.attempt.ok().filter(|_| self.is_taken()).map(|it| it.lacks_evidence(self.now)) {
-            Some(true) => draw_tinted(scene, rect, Color::Red, Color::Red),
-            Some(false) => draw_tinted(scene, rect, Color::Cyan, Color::Cyan),
-            None => scene.rect(rect, 4.0, DASHED),
-        }
-        let inner = rect.inset(2.0, 1.0);
-        if self.attempt.is_ok() {
-            let lines = inner.centered(inner.w, 32.0);
-            scene.fit_text(lines.row(0, 2, 0.0), &[status], TEXT.bold().middle());
-            scene.fit_text(lines.row(1, 2, 0.0), &[&sentence], TEXT.middle());
-        } else {
-            scene.fit_text(inner, &[status], TEXT.muted().middle());
-        }
-        label
     }
 }
 

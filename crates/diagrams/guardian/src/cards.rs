@@ -132,8 +132,7 @@ impl Cards<'_> {
     }
 
     fn color(&self, link: usize) -> Color {
-        let (attempt, now) = (self.view.attempt.ok(), self.view.now);
-        let is_complete = attempt.is_some_and(|it| !it.lacks_evidence(now));
+        let is_complete = self.view.is_complete();
         match link {
             THREAT => Color::Red,
             INVARIANT => Color::Blue,

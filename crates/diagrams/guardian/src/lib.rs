@@ -86,6 +86,8 @@ pub static ENTRY: Entry = Entry {
         "evidence-text",
         "action-text",
         "certificate",
+        "incomplete",
+        "gathered",
     ],
     offers: OFFERS,
     sketcher: Some(diagram_kit::sketch::SKETCHER),

@@ -23,7 +23,9 @@ use protocols::store::client::Value;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Point, Rect, Scene};
-use store_kit::cluster::{ClusterMonitor, ClusterReport, DrawContext, Episode, Run, SHOWN_KEY};
+use store_kit::cluster::{
+    ClusterMonitor, ClusterReport, DrawContext, Episode, Run, SHOWN_KEY, draw_fault_note,
+};
 use store_kit::crash_lane;
 
 /// The room for the name of the crashes' lane.
@@ -52,6 +54,7 @@ pub const PANES: &[Pane] = &[
     CHAIN,
     Pane {
         is_default: false,
+        controls: &["on", "loss"],
         ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 290.0)).about(tr!(
             const "A chain leads from a threat to an invariant, a mechanism, its evidence and the \
                    action that the evidence authorizes."
@@ -109,7 +112,8 @@ pub fn draw(context: &DrawContext<'_, Guardian>, pair: &mut Pair, scene: &mut Sc
                 ghost::draw(!params.on, &outcome, room, scene);
             }
         } else {
-            summary::draw(subject, &view, scene);
+            let area = draw_fault_note(&report, diagram_kit::summary::area(scene), scene);
+            summary::draw(subject, verdict.status, &view, area, scene);
         }
     });
     centers

@@ -296,7 +296,7 @@ fn with_the_mechanism_the_write_has_an_unknown_outcome() {
 
 #[test]
 fn the_summary_sets_the_runs_evidence_beside_a_complete_certificate() {
-    for (on, action) in [("off", "Acts anyway"), ("on", "Outcome unknown")] {
+    for (on, action) in [("off", "Acts anyway"), ("on", "Not authorized")] {
         let mut figure = opening("guardian");
         figure.adjust("on", on);
         figure.set_panes("summary").expect("a summary");
