@@ -169,7 +169,7 @@ export class Stage {
     this.figure.root.classList.toggle("sketched", drawsSketch(this));
     this.area.classList.toggle("sequence", this.showsSequence);
     this.figure.controls.followView(view === 0);
-    this.figure.transport.setTimeless(this.isTimeless);
+    this.panes.followMotion();
     this.frame();
     this.figure.loop.reportSoon();
     this.onLook?.(view);

@@ -153,6 +153,8 @@ function showReaction(figure, reaction) {
   if (!reaction) return;
   figure.rerun(reaction.moment);
   continuePlayback(figure, reaction);
+  // A figure that keeps its times keeps its playhead too, but the reader cannot move this one to the outcome.
+  if (figure.keepsTimes && figure.stage.panes.isStill && !figure.cycle) figure.narrator.playTo(() => figure.call("representative_time"));
   return reaction.warning;
 }
 

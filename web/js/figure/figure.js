@@ -214,9 +214,9 @@ export class Figure extends EventTarget {
     return this.playback.moment;
   }
 
-  /** Whether nothing is to move by itself. */
+  /** True if the figure jumps to each outcome, because the reader prefers reduced motion or nothing travels in the picture. */
   get still() {
-    return stillness.matches;
+    return stillness.matches || Boolean(this.stage?.panes.isStill);
   }
 
   markTouched() {
@@ -405,6 +405,7 @@ export class Figure extends EventTarget {
   // What a reader can do.
 
   toggle() {
+    if (this.stage.panes.isStill) return;
     this.#takeOver();
     this.playback.toggle();
     this.replay.followPlayback();

@@ -27,6 +27,7 @@ export class Panes {
   #wholeHeight = 0;
   /** The state that the row shows. */
   #shown = "";
+  #isStill = false;
   /** @type {HTMLElement} the tabs, which are a list of their own unless they join that of the views */
   el = h("div.tabs.pane-tabs", { hidden: true });
 
@@ -35,6 +36,20 @@ export class Panes {
     this.#figure = figure;
     this.el.id = `${figure.uid}-panes`;
     figure.addEventListener("report", () => this.#update());
+  }
+
+  /** True if the figure has no playback, because nothing travels in its panes. A page always has playback. */
+  get isStill() {
+    return this.#isStill;
+  }
+
+  /** Hides the playback bar of a picture in which nothing moves. */
+  followMotion() {
+    const figure = this.#figure;
+    const shown = figure.page || figure.stage.view > 0 ? [] : (figure.call("pane_choices") ?? []).filter((pane) => pane.is_chosen);
+    this.#isStill = shown.length > 0 && shown.every((pane) => !pane.moves);
+    figure.transport.setTimeless(this.#isStill || figure.stage.isTimeless);
+    if (this.#isStill && figure.playing) figure.playback.pause();
   }
 
   /** The value of the key `tab`, or null if a link opens the same tab without it. */
@@ -135,6 +150,7 @@ export class Panes {
     const figure = this.#figure;
     const { stage, root } = figure;
     if (!stage.width) return;
+    this.followMotion();
     this.#allowTabs();
     if (this.#wanted.length && !this.el.hidden) this.#openWanted();
     this.#makeRoomForAll();

@@ -34,9 +34,10 @@ export class Replay {
     this.#isPermitted = isPermitted;
   }
 
-  /** False if an author directs the playhead. The controls then have neither a replay nor Undo. */
+  /** False if an author directs the playhead, or if nothing travels. The controls then have neither a replay nor Undo. */
   get isAllowed() {
-    return !this.#figure.cycle && !this.#figure.guide.isScripted && this.#isPermitted();
+    const { cycle, guide, stage } = this.#figure;
+    return !cycle && !guide.isScripted && !stage.panes.isStill && this.#isPermitted();
   }
 
   get isDue() {

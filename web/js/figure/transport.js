@@ -161,7 +161,7 @@ export class Transport {
 
   /** @param {boolean} isTimeless true to hide the bar, because the picture does not depend on the playhead */
   setTimeless(isTimeless) {
-    this.el.hidden = isTimeless;
+    if (this.el.hidden !== isTimeless) this.el.hidden = isTimeless;
   }
 
   /** Makes the slider cover the step of a page's guide, or else the run. */
