@@ -53,14 +53,20 @@ export function hasWork(json) {
 /** @param {string} link */
 export const withoutNames = (link) => String(new Link(link).without("names"));
 
+/** @param {string} id an id in the key `names`, which may be that of a summary's label */
+const isLabel = (id) => /^[a-z]+(-[a-z]+)*$/.test(id) && id.length > 1;
+
+/** The commas that separate two names, as in `items` in crates/drawing/figure/src/names.rs. */
+const SEPARATOR = /,(?=\s*[\w-]*\s*:)/;
+
 /**
- * Returns the names in a link, by id.
+ * Returns the names in a link, by id. An empty field of the editor has no effect, so a hidden label gets a space.
  * @param {string} link
  * @returns {Record<string, string>}
  */
 export function namesIn(link) {
-  const items = (new Link(link).get("names") ?? "").matchAll(/([^,:]+):([^,]*)/g);
-  return Object.fromEntries([...items].map((item) => item.slice(1)));
+  const items = (new Link(link).get("names") ?? "").split(SEPARATOR).map((item) => /^([^:]+):(.*)/.exec(item));
+  return Object.fromEntries(items.filter(Boolean).map(([, id, name]) => [id, name || " "]));
 }
 
 /**
@@ -69,8 +75,8 @@ export function namesIn(link) {
  */
 export const namedIds = ({ names }) =>
   Object.entries(names)
+    .filter(([id, name]) => (isLabel(id) ? name : name.trim()))
     .map(([id, name]) => [id, name.trim()])
-    .filter(([, name]) => name)
     .sort(([a], [b]) => (a < b ? -1 : 1));
 
 /**
@@ -112,7 +118,8 @@ export function draftOf({ title, verdicts, controls, language, translation, step
  */
 export function problemIn({ steps, names }) {
   if (!steps.length) return tr("The story has no step yet.");
-  if (Object.values(names).some((name) => name.includes(","))) return tr("A name cannot contain a comma.");
+  if (Object.entries(names).some(([id, name]) => !isLabel(id) && name.includes(","))) return tr("A name cannot contain a comma.");
+  if (Object.values(names).some((name) => SEPARATOR.test(name))) return tr("A label cannot have a comma before a word and a colon.");
   for (const [index, { caption, question }] of steps.entries()) {
     const number = index + 1;
     if (!caption.trim()) return tr("Step {number} needs a caption.", { number });

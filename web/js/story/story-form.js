@@ -10,7 +10,7 @@ import { tr } from "../i18n.js";
 /** @typedef {{ changed(): void, showNames(): void }} FormActions */
 
 /** The largest number of characters in a name and in a summary's label, as in crates/drawing/figure/src/names.rs. */
-const [NAME_MAX, LABEL_MAX] = [16, 40];
+const [NAME_MAX, LABEL_MAX] = [16, 200];
 
 /**
  * @param {Figure} figure
