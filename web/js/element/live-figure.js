@@ -1,6 +1,7 @@
 // Opens the live figure of an element, and saves its state, so that it can continue after an attribute has changed.
 
 import { isBare, isObserved, isOn, isSmall, performs, viewOf, wordsOf, writtenKey } from "./attributes.js";
+import { logHints } from "./author-hints.js";
 import { makeBare } from "./bare.js";
 import { anchorControls } from "./control-anchor.js";
 import { exposeParts } from "./footer.js";
@@ -122,6 +123,7 @@ export function openFigure(host, { Figure, Player, module, language }, { box, ro
   if (wordsOf(host, "view")?.length || view === "sketch") figure.stage.lookAt(view);
   followSketch(figure, root);
   anchorControls(figure);
+  logHints(figure);
   if (isBare(host)) makeBare(figure);
   return figure;
 }
