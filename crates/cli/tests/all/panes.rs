@@ -159,3 +159,65 @@ fn a_scenario_keeps_its_panes_and_labels_and_shows_the_main_picture() {
     assert_eq!((&*link.panes, link.view.as_deref()), (SUMMARY, Some(entry.views[0].id)));
     assert!(link.names.contains(&names), "{}", link.names);
 }
+
+/// Checks a story of one step strictly. `lines` has further keys.
+fn check_story(link: &str, lines: &str) -> Output {
+    let file = format!(
+        "version = 2\n[[examples]]\ntitle = \"A title\"\nlink = \"{link}\"\n{lines}\n\
+         caption = \"All is well.\""
+    );
+    call(&["story", "check", "-"], file.as_bytes())
+}
+
+#[test]
+fn a_retired_label_is_reported_and_fails_no_command() {
+    let outputs = [
+        bivalent("run modes?names=this-run:ours"),
+        render("modes?panes=summary&names=this-run:ours"),
+        render("modes?v=1&panes=summary&names=this-run:ours"),
+        check_story("modes?panes=summary&names=this-run:ours", ""),
+        check_story("modes?panes=summary", "names.this-run = \"ours\""),
+    ];
+    for Output { status, err, .. } in outputs {
+        assert!(status == 0 && err.lines().count() == 1, "{err}");
+        assert!(err.contains("no longer has the label this-run"), "{err}");
+    }
+}
+
+#[test]
+fn a_shared_link_keeps_its_labels_and_its_fingerprint() {
+    let entry = &catalogue::modes::ENTRY;
+    for names in ["this-run:ours", "normal:", "normal:Fast, but note: stale|Slow: no, never!"] {
+        let shared = opening(entry, &format!("names={names}&panes=summary")).permalink(false);
+        let (link, warnings) = Link::parse(&shared.to_string());
+        assert_eq!((&*link.names, warnings), (names, Vec::new()));
+        assert!(link.fingerprint.is_some() && link.fingerprint == shared.fingerprint, "{shared}");
+        let mut figure = entry.open(&link);
+        image::run_to_end(&mut figure);
+        assert_eq!(figure.warnings(), []);
+    }
+}
+
+#[test]
+fn a_story_can_hide_labels_and_only_an_ambiguous_comma_is_refused() {
+    let [first, second] = [0, 1].map(|index| catalogue::modes::ENTRY.labels[index].id);
+    let check = |lines: &str| check_story("modes?panes=summary", lines);
+    let hidden = check(&format!("names.{first} = \"\"\nnames.{second} = \"\""));
+    assert_eq!((hidden.status, &*hidden.err), (0, ""));
+    let punctuated = check("names.normal = \"Up, and so: ok\"");
+    assert_eq!((punctuated.status, &*punctuated.err), (0, ""));
+    let ambiguous = check("names.normal = \"Up, so: ok\"");
+    assert!(ambiguous.status == 3 && ambiguous.err.contains("before a word and a colon"));
+}
+
+#[test]
+fn a_story_with_a_cut_label_or_an_idle_control_passes_with_a_warning() {
+    let long = format!("names.normal = \"{}\"", WIDE_LABEL.repeat(5));
+    for (link, lines, warning) in [
+        ("modes?panes=summary", &*long, "does not fit a picture that is 350 pixels wide"),
+        ("quorums?panes=summary", "controls = [\"seed\"]", "controls: seed does not change"),
+    ] {
+        let Output { status, err, .. } = check_story(link, lines);
+        assert!(status == 0 && err.contains(warning), "{err}");
+    }
+}

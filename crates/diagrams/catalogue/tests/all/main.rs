@@ -151,6 +151,7 @@ mod store_sequences;
 mod store_sketches;
 mod store_sliders;
 mod storm_recovery;
+mod summaries;
 mod summary_marks;
 mod targets;
 mod tasks;

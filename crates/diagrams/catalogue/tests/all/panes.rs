@@ -4,10 +4,11 @@ use crate::first_screen::{PAGE_SIZES, draw, draw_tabs, pane_ids};
 use crate::helpers::{assert_none, finish, open, run, selected};
 use crate::lessons::{self, Step};
 use crate::messages::pseudo_language;
+use crate::summaries::own_word;
 use crate::view_checks::texts;
 use content::languages;
 use figure::image::{PrintOptions, print_scene};
-use figure::panes::{Label, SUMMARY};
+use figure::panes::SUMMARY;
 use figure::{Entry, Figure, Frame, Pane};
 use machine::Time;
 use params::Link;
@@ -189,32 +190,13 @@ fn all_text(scene: &Scene) -> String {
 /// Opens the summary with an author's text for every label. Returns it with each label's own word,
 /// which `rest` follows in that text.
 fn renamed_summary(entry: &Entry, rest: &str) -> (Figure, Vec<String>) {
-    let words: Vec<_> = ('a'..='z').take(entry.labels.len()).map(|it| format!("Zo{it}")).collect();
-    assert_eq!(words.len(), entry.labels.len());
+    let words: Vec<_> = (0..entry.labels.len()).map(own_word).collect();
     let names = entry.labels.iter().zip(&words).map(|(it, word)| format!("{}:{word}{rest}", it.id));
     // A guarantee has a row only if a store offers it.
     let setting = (entry.id == "guarantees").then_some(("chain", "router:2:3,store,serializable"));
     let mut figure = start(entry, &names.collect::<Vec<_>>().join(","), setting);
     figure.set_panes(SUMMARY).expect("a summary");
     (figure, words)
-}
-
-#[test]
-#[ignore = "slow: cargo xtask test"]
-fn each_label_id_changes_the_summary() {
-    let mut problems = Vec::new();
-    for entry in with_panes() {
-        let (mut figure, words) = renamed_summary(entry, "");
-        let mut text = all_text(&draw(&mut figure, 0, PAGE_SIZES[0]));
-        // Only the summary of the search lists real systems.
-        if entry.id == "frontier" {
-            figure.adjust("store", "lease");
-            text += &all_text(&draw(&mut figure, 0, PAGE_SIZES[0]));
-        }
-        let missing = entry.labels.iter().zip(words).filter(|(_, word)| !text.contains(word));
-        problems.extend(missing.map(|(it, _)| format!("{}: {} has no effect", entry.id, it.id)));
-    }
-    assert_none(&problems);
 }
 
 #[test]
@@ -256,7 +238,6 @@ fn a_thumbnail_has_only_its_main_labels_and_leaves_the_figure_unchanged() {
         figure.draw_thumbnail(FRAME, &mut scene);
         assert!(draw(&mut figure, 0, PAGE_SIZES[0]).items == before, "{} has changed", entry.id);
         let text = all_text(&scene);
-        assert!(!text.contains(Label::THIS_RUN.text), "{}: {text}", entry.id);
         assert!((1..=WORDS_MAX).contains(&count_words(&scene)), "{}: {text}", entry.id);
         let unfitted = scene.unfitted.iter().map(|it| format!("{it:?}"));
         let found = unfitted.chain(illegible_texts(&scene));
