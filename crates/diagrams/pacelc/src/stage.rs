@@ -41,7 +41,7 @@ impl Tree<'_> {
         let margin = (area.w * 0.035).clamp(4.0, 10.0);
         let [title, network, _, meters, loss, footer] = area.inset(margin, 3.0).rows(
             [
-                Fixed(text.heading.font.size * 1.9),
+                Fixed(text.heading.font.size * if area.h < 250.0 { 1.5 } else { 1.9 }),
                 Share(1.0),
                 Fixed(4.0),
                 Fixed(meters),

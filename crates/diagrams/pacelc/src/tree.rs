@@ -89,7 +89,7 @@ impl Tree<'_> {
         let height = if is_wide { (area.h * 0.07).clamp(24.0, 34.0) } else { 24.0 };
         let (top, rest) = area.split_top(height * if is_wide { 3.3 } else { 1.25 });
         let branches = [0, 1].map(|it| rest.column(it, 2, if is_wide { 22.0 } else { 8.0 }));
-        let parts = branches.map(|it| it.split_top(if is_wide { 0.0 } else { 19.0 }));
+        let parts = branches.map(|it| it.split_top(if is_wide { 0.0 } else { 16.0 }));
         let leaves = [0, 1, 2, 3].map(|it| self.place(it, parts[it / 2].1, is_wide));
         let questions = Questions { tree: self, area: top, height, is_summary: false };
         if is_wide {
@@ -116,7 +116,7 @@ impl Tree<'_> {
     fn place(&self, index: usize, branch: Rect, is_wide: bool) -> Rect {
         let (whole, card, gap) = match is_wide {
             true => (branch.w, (branch.w * 0.3).max(116.0), 10.0),
-            false => (branch.h, small_card::STRIP_HEIGHT, 5.0),
+            false => (branch.h, small_card::STRIP_HEIGHT, 3.0),
         };
         let is_stage = self.leaf_runs.is_chosen(index);
         let size = if is_stage { whole - card - gap } else { card };
