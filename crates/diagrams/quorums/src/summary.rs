@@ -72,10 +72,16 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) {
     ] {
         let Some(ShownQuorum { members, operation }) = quorum else { continue };
         let columns = replicas.iter().enumerate().filter(|(_, id)| members.contains(**id));
-        let Some(span) = columns.map(|it| column(it.0)).reduce(Rect::union) else { continue };
-        let region = Rect { y: row.y + shift * row.h, h: 0.9 * row.h, ..span.inset(2.0, 0.0) };
-        scene.rect(region, 14.0, outline);
-        scene.rect(region, 14.0, Style::fill(color).alpha(if is_whole { 30 } else { 0 }));
+        let span = columns.map(|it| column(it.0)).reduce(Rect::union);
+        let region = Rect {
+            y: row.y + shift * row.h,
+            h: 0.9 * row.h,
+            ..span.unwrap_or(row).inset(2.0, 0.0)
+        };
+        if span.is_some() {
+            scene.rect(region, 14.0, outline);
+            scene.rect(region, 14.0, Style::fill(color).alpha(if is_whole { 30 } else { 0 }));
+        }
         let (label, style) = if is_whole { (whole, text.heading) } else { (short, text.label) };
         let width = text_width(&label.shown(scene), style.font).max(0.3 * area.w).min(area.w);
         let x = (region.center().x - width / 2.0).min(area.right() - width).max(area.x);
