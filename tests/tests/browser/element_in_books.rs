@@ -1,7 +1,7 @@
 //! The element among a book's other features: navigation, formulas, links to headings and print.
 
 use crate::host_page::{
-    eval_on_figure, open_host_page, open_in_column, serve_host_page, show_in_column,
+    SAVE_DATA, eval_on_figure, open_host_page, open_in_column, serve_host_page, show_in_column,
     wait_for_live_figures, wait_until_true,
 };
 use serde_json::json;
@@ -140,7 +140,10 @@ fn an_unseen_figure_prints_its_link_or_its_run_in_light_colours() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Dark);
     let figure =
         "<bivalent-figure src='cap?v=2&loss=1%&t=2' view=lanes theme=dark></bivalent-figure>";
-    browser.open(&serve_host_page("style-src 'unsafe-inline'", &format!("{PROSE}{figure}")));
+    browser.open(&serve_host_page(
+        "style-src 'unsafe-inline'",
+        &format!("{SAVE_DATA}{PROSE}{figure}"),
+    ));
     wait_until_true(&browser, "shown('img')[0].naturalWidth && !shown('a').length");
     browser.emulate_print();
     let address = format!("{}cap/?v=2&loss=1%25&t=2&view=lanes", site::url());

@@ -1,6 +1,8 @@
 //! An embedded figure in a phone's column, under a zoom plugin, and in print on a slow machine.
 
-use crate::host_page::{eval_on_figure, open_in_column, serve_host_page, wait_until_true};
+use crate::host_page::{
+    SAVE_DATA, eval_on_figure, open_in_column, serve_host_page, wait_until_true,
+};
 use crate::reader::Reader;
 use serde_json::json;
 use suite::browser::{Browser, Screen, Theme};
@@ -58,7 +60,7 @@ fn an_unfinished_picture_is_printed_as_a_notice() {
     let browser = open_in_column(
         Screen::DESKTOP,
         &format!(
-            "{figure}<script nonce=test type=module>document.querySelector('bivalent-figure').start()</script>"
+            "{SAVE_DATA}{figure}<script nonce=test type=module>document.querySelector('bivalent-figure').start()</script>"
         ),
     );
     browser.emulate_print();

@@ -16,6 +16,10 @@ const RECORD_EVENTS: &str = "\
         told.push({ type, detail: event.detail, id: event.target.id }), true); \
     addEventListener('message', ({ data, origin }) => told.push({ type: data?.type, data, origin }))";
 
+/// A script after which the reader saves data, so that no figure loads or computes out of view.
+pub const SAVE_DATA: &str = "<script nonce=test>\
+    Object.defineProperty(navigator, 'connection', { value: { saveData: true } })</script>";
+
 /// Serves a page with this body on its own origin, and returns its URL. The page's content
 /// security policy allows only the site and scripts with `nonce=test`, plus the directives in
 /// `extra_policy`, which take precedence.

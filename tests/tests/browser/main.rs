@@ -70,6 +70,7 @@ mod partitions;
 mod permalinks;
 mod picture_controls;
 mod playback;
+mod printing;
 mod puzzles;
 mod quorums;
 mod ranges_and_reset;

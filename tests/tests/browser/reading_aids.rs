@@ -1,6 +1,6 @@
 //! A page with figures serves a reader who pauses, searches, prints or forces colours.
 
-use crate::host_page::{eval_on_figure, open_in_column, wait_until_true};
+use crate::host_page::{SAVE_DATA, eval_on_figure, open_in_column, wait_until_true};
 use serde_json::json;
 use suite::browser::{Capability, Screen};
 use suite::site;
@@ -20,7 +20,7 @@ fn one_button_pauses_every_loop_of_a_page() {
     let page = [
         element("repeat transport=none", ""),
         element("id=near bare repeat", ""),
-        "<p style='height:4000px'>Prose</p>".to_owned(),
+        format!("<p style='height:4000px'>Prose</p>{SAVE_DATA}"),
         element("id=far bare repeat", ""),
     ];
     let browser = open_in_column(Screen::DESKTOP, &page.concat());

@@ -5,8 +5,10 @@ import { applyLayoutClasses, applyName, applyTheme } from "./appearance.js";
 import { ATTRIBUTES, hasTwoFigures, isBare, isOn, isSmall, PARTS, SHARED, sourceOf, viewOf } from "./attributes.js";
 import { setClock, takeLead } from "./clock.js";
 import { containDrags } from "./drag-boundary.js";
+import { followAddress } from "./figure-address.js";
 import { makeFooter } from "./footer.js";
 import { holdHeight } from "./height-hold.js";
+import { setIdleTask } from "./idle-tasks.js";
 import { containKeys } from "./key-boundary.js";
 import { captionTag, choiceInMarkup, choiceOf, languageOf, translationJson } from "./language-source.js";
 import { openFigure, stateAfter, stateOf } from "./live-figure.js";
@@ -14,7 +16,7 @@ import { isDiagramId, load, NAME, script, unknownDiagram } from "./loading.js";
 import { applyHostStyles, applyStyles, ENGLISH, make, slotWrappedPosters } from "./markup.js";
 import { openAt } from "./moment.js";
 import { Placeholder } from "./placeholder.js";
-import { printImageUntilChanged } from "./print.js";
+import { computeForPrint, printImageUntilChanged } from "./print.js";
 import { reflectAttributes, upgradeProperties } from "./properties.js";
 import { Reset } from "./reset.js";
 import { Selection } from "./selection.js";
@@ -113,6 +115,7 @@ class BivalentFigure extends HTMLElement {
     this.#applyLayout();
     // An element that was only moved keeps running.
     if (!this.#figure && !this.#pair) this.#wait();
+    followAddress(this);
   }
 
   adoptedCallback() {
@@ -171,6 +174,7 @@ class BivalentFigure extends HTMLElement {
   /** @param {boolean} holds true to keep the placeholder's height until the reader stops at the figure */
   #start(holds) {
     this.#visibility.disconnect();
+    if (!this.#starting) setIdleTask(this, null);
     return (this.#starting ??= this.#load(holds));
   }
 
@@ -233,6 +237,15 @@ class BivalentFigure extends HTMLElement {
     this.#updatePlaceholder();
     this.#visibility.disconnect();
     if (!onRequest) this.#visibility.observe(this);
+    setIdleTask(this, onRequest ? null : () => this.#loadForPrint());
+  }
+
+  /** Loads a figure that has no image to print, because printing cannot wait for a download. */
+  async #loadForPrint() {
+    if (this.#placeholder.hasPicture || !this.checkVisibility?.() || !this.getAttribute("src")) return;
+    await this.#start(true);
+    // After a failure, the figure tries again when it comes near the window.
+    if (!this.#starting && this.isConnected) this.#visibility.observe(this);
   }
 
   async #updatePlaceholder() {
@@ -308,6 +321,7 @@ class BivalentFigure extends HTMLElement {
     await opened;
     if (generation !== this.#generation) return this.#starting;
     if (this.#figure?.player) this.#figure.stage.altText.setOwn(this.getAttribute("alt"));
+    if (this.#figure && !this.#placeholder.isSupplied) computeForPrint(this, this.#figure);
     if (figure?.player || this.#pair) this.dispatchEvent(new CustomEvent("ready"));
     return figure;
   }
@@ -339,7 +353,7 @@ class BivalentFigure extends HTMLElement {
     if (!figure.player) return figure;
     figure.panel.onOpen = () => isSmall(this) || this.#showControls(true);
     const reset = new Reset(figure, this.#root, sources[0], Boolean(this.#saved));
-    this.#footer = makeFooter(figure, reset, () => this.#showControls(!this.#root.classList.contains("open")));
+    this.#footer = makeFooter(figure, reset, () => this.#showControls(!this.#root.classList.contains("open")), sources[0]);
     this.#root.append(this.#footer);
     this.#showControls(isOn(this, "controls"));
     this.#selection = new Selection(figure, this, sources[0]);

@@ -59,6 +59,11 @@ export class Placeholder {
     return Boolean(this.#host.querySelector(":scope>[slot=poster]"));
   }
 
+  /** True if an image of the page or of the site shows the run. */
+  get hasPicture() {
+    return this.isSupplied || Boolean(stepElements(this.#host)[0]?.querySelector("img") ?? (this.#shown && !this.#image.hidden));
+  }
+
   /**
    * Returns true if the image shows the run, the moment and the view of the live picture.
    * @param {Figure} figure

@@ -1,6 +1,7 @@
 // Prints the page's own image of a figure that the reader has not changed. Its author may have chosen another moment for
 // paper, and the canvases of a whole chapter at full resolution would take hundreds of megabytes.
 
+import { setIdleTask } from "./idle-tasks.js";
 import { hasStory } from "./story-source.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -46,4 +47,13 @@ export function printImageUntilChanged(host, root, figures) {
   };
   for (const figure of figures) figure.addEventListener("print", choose);
   first.until.signal.addEventListener("abort", () => root.classList.remove("prints-image"));
+}
+
+/**
+ * Computes a figure's runs while the page is idle. It would otherwise do so only in view, or in the short time that print allows.
+ * @param {HTMLElement} host
+ * @param {Figure} figure
+ */
+export function computeForPrint(host, figure) {
+  setIdleTask(host, () => figure.player && figure.loop.workUnseen() && computeForPrint(host, figure));
 }

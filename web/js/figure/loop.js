@@ -307,6 +307,14 @@ export class Loop {
     this.#figure.replay.update();
   }
 
+  /** Computes for a few milliseconds if the figure is out of view. Returns true if work remains. */
+  workUnseen() {
+    if (this.#visible || !this.#computing) return this.#computing;
+    this.#work(performance.now(), 8);
+    if (this.isProvisional) this.#figure.loadDeferredTexts();
+    return this.#computing;
+  }
+
   /** Computes and shows the run at once, for print. A figure that has never been in view has not computed anything. */
   finish() {
     this.#figure.replay.skipAutomatic();
