@@ -39,3 +39,14 @@ fn a_phone_shows_every_cell_of_a_table_with_prose() {
         assert_eq!(browser.run(hidden, &[]), "", "{page}");
     }
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_button_copies_a_block() {
+    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    open(&browser, "fifteen-figures/");
+    browser.wait_for("the button", "return Boolean(document.querySelector('.copy button'))");
+    browser.click(".copy button");
+    browser.wait_for("the answer", "return document.querySelector('.copy').innerText === 'Copied'");
+    assert!(browser.clipboard().starts_with("<script type=\"module\""));
+}
