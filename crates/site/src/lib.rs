@@ -30,4 +30,5 @@ pub use generate::{
     Options, build, build_quick_pages, build_quick_posters, build_translation, update_lists,
 };
 pub use images::Selection;
+pub use markdown::github_slug;
 pub use pages::manual::{PARTS as MANUAL, Part, Topic};

@@ -183,6 +183,7 @@ pub fn unused_id(title: &str, used: &mut BTreeSet<String>) -> String {
 }
 
 /// Returns the id that GitHub gives a heading.
+#[must_use]
 pub fn github_slug(heading: &str) -> String {
     let is_kept =
         |character: &char| character.is_alphanumeric() || matches!(character, ' ' | '-' | '_');

@@ -107,7 +107,8 @@ fn every_example_of_the_tutorial_goes_live() {
         } \
         const notices = figures.flatMap(el => [...el.shadowRoot.querySelectorAll('.problem,.notice:not([hidden])')]); \
         return figures.length ? [...problems, ...notices.map(el => el.textContent)].join() : 'no figures'";
-    for page in ["scenarios", "getting-started", "sharing", "using-a-diagram", "making-figures"] {
+    let guide = ["getting-started", "sharing", "using-a-diagram", "making-figures"];
+    for page in ["scenarios", "fifteen-figures"].into_iter().chain(guide) {
         browser.open(&format!("{}docs/{page}/", site::url()));
         assert_eq!(browser.run_async(visit, &[]), "", "{page}");
     }

@@ -4,7 +4,7 @@ use super::shared_parameters::is_shared;
 use super::{generated_file, verdicts};
 use catalogue::ENTRIES;
 use content::lessons;
-use figure::panes::SUMMARY;
+use figure::panes::{Label, SUMMARY};
 use figure::{Entry, Pane};
 use params::{Kind, Opt, Spec};
 use std::fmt::Write;
@@ -70,17 +70,24 @@ fn values(specs: &[Spec]) -> String {
     out
 }
 
-/// Returns a section for each diagram, with its summary as HTML and as a block for mdBook.
+/// Returns a section for each diagram, with its summary's blocks for HTML and mdBook, and its labels.
 pub fn summaries() -> String {
     let mut out = String::new();
-    for Entry { id, title, panes, .. } in ENTRIES {
-        let about = panes.iter().find(|pane| pane.id == SUMMARY).map_or("", |pane| pane.about);
-        let (link, page) = (format!("{id}?panes={SUMMARY}"), file_name(id));
+    for entry @ Entry { id, title, panes, labels, .. } in ENTRIES {
+        let Some(summary) = panes.iter().find(|pane| pane.id == SUMMARY) else { continue };
+        // The page of `guardian` opens on the failure, but a book shows the working mechanism.
+        let link = format!("{id}?panes={SUMMARY}{}", if *id == "guardian" { "&on=on" } else { "" });
+        let (about, page) = (summary.about, file_name(id));
+        let controls = entry.control_names(summary.controls).join(",");
+        let row = |it: &Label| format!("|`{}`|{}|\n", it.id, it.text.replace('|', "\\|"));
+        let labels: String = labels.iter().map(row).collect();
         let _ = writeln!(
             out,
-            "\n## {title}\n\n{about} [`{id}`]({page}) lists its labels and settings.\n\n\
-             ```html\n<bivalent-figure bare src=\"{link}\"></bivalent-figure>\n```\n\n\
-             ````markdown\n```bivalent\n{link}\nbare\n```\n````"
+            "\n## {title}\n\n{about} [More settings]({page}).\n\n\
+             ```html\n<bivalent-figure bare src=\"{link}\" params=\"{controls}\"></bivalent-figure>\n```\n\n\
+             <details><summary>For mdBook</summary>\n\n\
+             ````markdown\n```bivalent\n{link}\nbare\nparams = \"{controls}\"\nlegend = \"{title}\"\n```\n````\n\n\
+             </details><details><summary>Labels</summary>\n\n|Id|Text|\n|---|---|\n{labels}\n</details>"
         );
     }
     out
@@ -122,9 +129,9 @@ const DEPARTURES: &[(&str, &str)] = &[
     ),
 ];
 
-/// Returns the table of the main picture's panes, and the list of the summary's labels.
+/// Returns the table of the main picture's panes.
 fn panes(entry: &Entry) -> String {
-    let Entry { id, panes, labels, .. } = entry;
+    let Entry { id, title, panes, .. } = entry;
     let mut out = String::new();
     if panes.is_empty() {
         return out;
@@ -146,11 +153,8 @@ fn panes(entry: &Entry) -> String {
         };
         let _ = writeln!(out, "| `{id}` | {about}{condition} | {default} |");
     }
-    let labels: Vec<_> = labels.iter().map(|it| format!("`{}` ({})", it.id, it.text)).collect();
-    if !labels.is_empty() {
-        let heading = "**[Labels of the summary](links.md#labels-of-a-summary):**";
-        let _ = writeln!(out, "\n{heading} {}.", labels.join(", "));
-    }
+    let anchor = site::github_slug(title);
+    let _ = writeln!(out, "\nThe summary has [blocks and labels](fifteen-figures.md#{anchor}).");
     if let Some((_, departure)) = DEPARTURES.iter().find(|(diagram, _)| diagram == id) {
         let _ = writeln!(out, "\n**Difference from the usual drawing:** {departure}");
     }

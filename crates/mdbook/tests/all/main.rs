@@ -1,5 +1,6 @@
 //! The preprocessor's library, through its public interface.
 
+mod fifteen_figures;
 mod guesses;
 mod notes;
 mod panes;

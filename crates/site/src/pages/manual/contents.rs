@@ -64,7 +64,7 @@ const REFERENCE: &[Topic] = topics![
     "stories": "Your own steps, captions and questions, and the files of the site's lessons.",
     "embedding": "Put a live figure in a web page or an application.",
     "books": "Put figures in books, documentation sites and notebooks.",
-    "fifteen-figures": "Each diagram's summary, with the block to copy for HTML and for mdBook.",
+    "fifteen-figures": "The one page for a book's author: setup, blocks to copy, and labels.",
     "databases": "The anomalies, availability and latency of twelve database products.",
     "challenges": "Write a protocol for an adversary to break, or set such an exercise.",
     "command-line": "The commands and their exit statuses, pictures, comparisons and sweeps.",
