@@ -57,14 +57,25 @@ fn the_first_book_is_small_and_lacks_no_file() {
         reader.browser.open(&format!("{}{page}", served.url));
         reader.wait_for("a live figure", "shown('canvas')[0].width > 300");
     };
+    let move_sliders = || {
+        for slider in 0..2 {
+            let link = reader.eval("figure.link()");
+            reader.eval(&format!("shown('.params input[type=range]')[{slider}].focus()"));
+            reader.browser.press(key::END);
+            reader.wait_for("another run", &format!("figure.link() !== {link}"));
+        }
+    };
     open("replication.html");
+    reader.wait_for("the summary", "figure.link().includes('panes=summary')");
+    move_sliders();
+
+    let scenario = snippets("mdBook", "markdown").into_iter().find(|it| it.contains("Bob reads"));
+    project.append("src/SUMMARY.md", "- [Scenario](scenario.md)\n");
+    project.append("src/scenario.md", &scenario.expect("a scenario"));
+    build(&project, None);
+    open("scenario.html");
     reader.wait_for("the scenario", "figure.link().includes('c2:Bob')");
-    for slider in 0..2 {
-        let link = reader.eval("figure.link()");
-        reader.eval(&format!("shown('.params input[type=range]')[{slider}].focus()"));
-        reader.browser.press(key::END);
-        reader.wait_for("another run", &format!("figure.link() !== {link}"));
-    }
+    move_sliders();
     reader.wait_for("the figure's own sentence", "shown('figcaption > .sentence').length");
     assert_eq!(reader.eval("figure.shadowRoot.querySelectorAll('a[href]').length"), 0);
 
