@@ -86,13 +86,19 @@ pub fn draw(picture: &Lanes<'_>, vectors: &[NamedVector], scene: &mut Scene) {
     // Parallel services raise the availability above their meet, so that row would be wrong.
     let is_bounded = |axis| own.iter().all(|it| it[axis] >= whole.upper_bound[axis]);
     let axes = Axis::ALL.into_iter().filter(|it| whole.offers(*it) && is_bounded(*it)).collect();
+    let meet = |top, range: Range<usize>| own[range].iter().copied().fold(top, Vector::meet);
     let cell = &|range: Range<usize>, axis: Axis| {
         let level = match axis {
             Axis::Recency if range.len() == own.len() => graph.recency(0),
-            _ => own[range].iter().fold(Vector::TOP, |meet, it| meet.meet(*it))[axis],
+            Axis::Recency | Axis::Availability => meet(Vector::TOP, range)[axis],
+            // A gateway passes on no more than the stores offer.
+            _ => meet(whole.offered, range)[axis],
         };
         let text = match (axis, level) {
             (Axis::Idempotence | Axis::Auth, 1) => tr!("yes").to_owned(),
+            (Axis::Recency, 1..) if level < FRESH && area.w < WIDE => {
+                format!("≤ {}", axis.text(level))
+            }
             (Axis::Recency, 1..) if level < FRESH => {
                 tr!("≤\u{a0}{age} stale", age = axis.text(level))
             }
