@@ -294,7 +294,9 @@ fn guide_problems(entry: &Entry, steps: &[Step]) -> Vec<String> {
         let is_parameter = |id: &String| entry.specs.iter().any(|spec| spec.id == id);
         require(has_title, &format!("step {number} has no title"));
         require(words <= CAPTION_MAX, &format!("step {number} has {words} words"));
-        require(plays(step, steps[..index].last()), &format!("step {number} plays nothing"));
+        let is_still = matches!(panes(step)[..], [Pane { moves: false, .. }]);
+        let plays = is_still || plays(step, steps[..index].last());
+        require(plays, &format!("step {number} plays nothing"));
         require(step.control.iter().all(is_parameter), &format!("step {number}: unknown control"));
     }
     problems

@@ -56,7 +56,7 @@ const ALIASES: [(&str, &str); 6] = [
     ("clocks", "vector"),
 ];
 
-/// The smallest width at which every item has a box. Otherwise, only the joined items have one.
+/// The smallest width at which a band has all its items in one row.
 const WIDE: f32 = 600.0;
 const SMALL: TextStyle = TextStyle::new(13.0);
 
@@ -72,8 +72,8 @@ fn items(label: &Label, nodes: &[&'static MapNode], scene: &Scene) -> Vec<Item> 
     let list = own.unwrap_or(label.text).to_lowercase();
     let position = |node: &MapNode| {
         let names = |word: &str| word == node.id || ALIASES.contains(&(node.id, word));
-        let texts = list.split('|').filter(|it| !it.trim().is_empty()).take(items.len());
-        texts.into_iter().position(|it| it.split(|it: char| !it.is_alphanumeric()).any(names))
+        let mut texts = list.split('|').filter(|it| !it.trim().is_empty()).take(items.len());
+        texts.position(|it| it.split(|it: char| !it.is_alphanumeric()).any(names))
     };
     let positions = Vec::from_iter(nodes.iter().map(|it| position(it)));
     let mut free = (0..items.len()).filter(|it| own.is_none() && !positions.contains(&Some(*it)));
@@ -116,17 +116,18 @@ pub fn draw(params: &Settings, demonstration: &Demonstration, scene: &mut Scene)
         nodes.retain(|_| scene.marks_choice);
         // Yellow needs a second coat, or the items' white boxes would vanish in it.
         (0..=layer / 2).for_each(|_| draw_box(scene, rows[2 * layer], COLOURS[layer]));
-        boxes.extend(draw_band(labels, items(&labels[2], &nodes, scene), rows[2 * layer], scene));
+        let mut items = items(&labels[2], &nodes, scene);
+        if area.w < WIDE {
+            // The joined items follow the order of their branches, so that no lines cross.
+            let branch = |node: &&MapNode| nodes.iter().position(|it| it.id == node.id);
+            machine::sort_by_key(&mut items, |it| it.1.first().and_then(branch));
+        }
+        boxes.extend(draw_band(labels, items, rows[2 * layer], scene));
         if let Some(gap) = rows.get(2 * layer + 1) {
             let [tail, tip] = [gap.y, gap.bottom()].map(|y| Point::new(gap.x + 24.0, y));
             draw_arrow(scene, tail, tip);
-            let room = Rect { x: tip.x + 10.0, w: 124.0, ..*gap };
-            draw_label(
-                scene,
-                room,
-                (&labels[3], &[]),
-                scene.typography().label.anchor(Anchor::Start),
-            );
+            let style = scene.typography().label.anchor(Anchor::Start);
+            draw_label(scene, Rect { x: tip.x + 10.0, w: 124.0, ..*gap }, (&labels[3], &[]), style);
         }
     }
     let box_of = |node: &MapNode| boxes.iter().find(|it| it.0.id == node.id).map(|it| it.1);
