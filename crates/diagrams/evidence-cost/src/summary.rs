@@ -113,7 +113,7 @@ pub fn draw(params: &Params, costs: &Costs, scene: &mut Scene) {
     points.retain(|it| !it.1.is_empty());
     for (at, _, kind) in &points {
         scene.circle(*at, RADIUS, if kind.is_some() { MEASURED } else { CITED });
-        plot.occupied.push(Rect::around(*at, RADIUS + 5.0, RADIUS + 2.0));
+        plot.occupied.push(Rect::around(*at, RADIUS + 2.0, RADIUS + 2.0));
     }
     for (at, name, kind) in points.iter().rev() {
         if *kind == Some(params.kind) {
@@ -122,14 +122,21 @@ pub fn draw(params: &Params, costs: &Costs, scene: &mut Scene) {
             scene.add_hit(Hit::pointer_only(CostTarget::Selected, name, ring));
         }
         let toward = Point::new(if at.x < plot.point(0.4, 0.0).x { 1.0 } else { -1.0 }, 0.0);
-        draw_callout(scene, &mut plot, &[(name, text.label.bold())], &[*at], toward);
+        draw_callout(
+            scene,
+            &mut plot,
+            &[(name, text.label.bold())],
+            &[at.offset(3.0 * toward.x, 0.0)],
+            toward,
+        );
     }
 }
 
 /// States the two prices of the selected lifetime, or the reason why it has no point.
 fn prices(name: &str, params: &Params, cost: &Cost) -> String {
     let duration = |parts: u64| number::duration((cost.lifetime / parts).as_us());
-    let (lifetime, interval, wait) = (duration(1), duration(params.renewals), cost.downtime_text());
+    let (lifetime, interval) = (duration(1), duration(params.renewals));
+    let wait = cost.downtime_text().replace(' ', "\u{a0}");
     match (cost.usable, cost.downtime) {
         (false, _) => tr!("{name} ({lifetime}): too short for this latency"),
         (true, None) => tr!("{name} ({lifetime}): renewed every {interval}"),
