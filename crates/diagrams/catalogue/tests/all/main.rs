@@ -65,6 +65,7 @@ mod guarantees;
 mod guarantees_causes;
 mod guarantees_levels;
 mod guarantees_picture;
+mod guarantees_vectors;
 mod guardian;
 mod guardian_causes;
 mod harmless_faults;
