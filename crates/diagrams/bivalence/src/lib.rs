@@ -118,7 +118,7 @@ pub static ENTRY: Entry = Entry {
     panes: voters::PANES,
     replaces_panes: Some("proof"),
     labels: voters::LABELS,
-    minor_labels: &["zero-valent-note", "bivalent-note", "one-valent-note"],
+    minor_labels: &["zero-valent-note", "bivalent-note", "one-valent-note", "to-zero", "to-one"],
     clock: Clock::Steps(tr!(const "delivery")),
     process: game::name,
     models: &["ben-or", "wait-all", "wait-one", "always-zero", "paxos"],

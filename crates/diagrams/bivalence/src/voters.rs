@@ -39,7 +39,12 @@ pub const PANES: &[Pane] = &[
     Pane { when: WITH_VOTERS, ..Pane::new(STAGE, tr!(const "One round"), (305.0, 250.0)) }.about(
         tr!(const "Four voters exchange their votes, and each adopts the majority of those that it counts."),
     ),
-    Pane { default_when: WITH_VOTERS, ..Pane::new(SUMMARY, tr!(const "Tree"), (305.0, 260.0)) }.about(
+    Pane {
+        default_when: WITH_VOTERS,
+        controls: &["timeout", "votes", "rounds"],
+        ..Pane::new(SUMMARY, tr!(const "Tree"), (305.0, 260.0))
+    }
+    .about(
         tr!(const "A tree has the states of the run, and branches to states that allow only one decision."),
     ),
 ];

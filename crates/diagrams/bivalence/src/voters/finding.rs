@@ -1,6 +1,6 @@
 //! Decides the result of a run of the four voters, and puts it into words.
 
-use super::run::VotingRun;
+use super::run::{LATENCY, VotingRun};
 use diagram_kit::agreement::actor;
 use diagram_kit::agreement::notation::bit;
 use diagram_kit::voters::{self, Chooser, Round, rule_sentence};
@@ -63,6 +63,12 @@ impl<'a> VotingOutcome<'a> {
 
     fn starts_tied(&self) -> bool {
         Valency::between_rounds(self.run.game.voters.inputs.map(Some)) == Valency::Both
+    }
+
+    /// Returns true if the reader could keep the tie, but has not yet picked a late vote.
+    fn awaits_reader(&self) -> bool {
+        let is_untouched = self.run.game.chooser == Chooser::Reader && self.run.inputs().is_empty();
+        is_untouched && self.starts_tied() && self.run.rounds().rule == Rule::FirstThree
     }
 
     /// Explains why the tie is over, or has never existed.
@@ -132,7 +138,9 @@ impl Outcome for VotingOutcome<'_> {
     }
 
     fn moment(&self) -> Option<Time> {
-        Some(self.run.computed_until()).filter(|end| self.now >= *end)
+        // Only a pick in the first round can keep the tie.
+        let first = Some(LATENCY + voters::rest(LATENCY)).filter(|_| self.awaits_reader());
+        Some(first.unwrap_or(self.run.computed_until())).filter(|end| self.now >= *end)
     }
 
     fn reason(&self) -> Option<Reason> {
@@ -160,6 +168,11 @@ impl Outcome for VotingOutcome<'_> {
             Finding::Bivalent if self.run.is_endless() => tr!(
                 "While four voters are tied, either value can win: their state is bivalent. Each side \
                  branch would settle the outcome, but the adversary always steers back to the tie."
+            )
+            .to_owned(),
+            Finding::Settled(_) if self.awaits_reader() => tr!(
+                "These late votes break the tie. To keep it, select a 0 in the inboxes of C and D, \
+                 which makes that vote the late one."
             )
             .to_owned(),
             Finding::Bivalent => self.headline().sentence,

@@ -5,24 +5,22 @@
 
 use super::finding::begun;
 use super::run::VotingRun;
-use super::state::State;
+use super::state::{self, State};
 use crate::target::BivalenceTarget;
 use diagram_kit::agreement::actor;
-use diagram_kit::agreement::notation::bit;
 use diagram_kit::cast;
-use diagram_kit::summary::{draw_label, mark_this_run, this_run_size};
-use diagram_kit::voters::glyph::Row;
+use diagram_kit::summary::draw_label;
+use diagram_kit::voters::glyph::{self, Row};
 use diagram_kit::voters::{self, Round};
 use figure::names::node::marked;
 use figure::panes::Label;
-use figure::run::Run as _;
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::consensus::Bit;
 use protocols::consensus::voters::valency::Valency;
 use protocols::consensus::voters::{Rule, VOTERS};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Anchor, Color, Hit, Point, Rect, Scene, Style};
+use scene::{Anchor, Color, Hit, Point, Rect, Scene, Style, TextStyle};
 
 const NAMES: [Label; 3] = [
     Label { id: "zero-valent", text: tr!(const "0-valent") },
@@ -34,10 +32,22 @@ const NOTES: [Label; 3] = [
     Label { id: "bivalent-note", text: tr!(const "either can win") },
     Label { id: "one-valent-note", text: tr!(const "only 1 can win") },
 ];
+/// The causes of the branches to 0 and to 1, and the two decisions.
+const BRANCHES: [Label; 2] = [
+    Label { id: "to-zero", text: tr!(const "a voter misses a 1") },
+    Label { id: "to-one", text: tr!(const "a voter misses a 0") },
+];
+const DECISIONS: [Label; 2] = [
+    Label { id: "decided-zero", text: tr!(const "0 is decided") },
+    Label { id: "decided-one", text: tr!(const "1 is decided") },
+];
 const FOREVER: Label = Label { id: "forever", text: tr!(const "adversary, forever") };
+const DIGITS: Label = Label { id: "digits", text: tr!(const "each digit is a vote") };
 
 /// The labels that an author can rename.
-pub const LABELS: &[Label] = &[NAMES[0], NAMES[1], NAMES[2], NOTES[0], NOTES[1], NOTES[2], FOREVER];
+pub const LABELS: &[Label] =
+    [NAMES, NOTES, [BRANCHES[0], BRANCHES[1], DIGITS], [FOREVER, DECISIONS[0], DECISIONS[1]]]
+        .as_flattened();
 
 /// The valency of each column.
 const COLUMNS: [Valency; 3] = [Valency::Only(0), Valency::Both, Valency::Only(1)];
@@ -58,10 +68,17 @@ struct Tree<'a> {
 pub fn draw(run: &VotingRun, now: Time, scene: &mut Scene) {
     let (text, bounds) =
         (scene.typography(), scene.bounds().inset(1.0, 1.0).centered(SIZE_MAX.0, SIZE_MAX.1));
-    let [name, note] = [text.heading, text.label].map(|it| it.font.line_height());
-    let notes = Fixed(if NOTES[0].is_hidden(scene) { 0.0 } else { note });
-    let [names, notes, _, area, tail] =
-        bounds.rows([Fixed(name), notes, Fixed(4.0), Share(1.0), Fixed(note + 10.0)], 0.0);
+    // An author's long texts get a second line.
+    let height = |labels: [Label; 3], style: TextStyle| {
+        let shown = labels.iter().filter(|it| !it.is_hidden(scene));
+        let heights =
+            shown.map(|it| style.font.wrapped_height(&it.shown(scene), bounds.w / 3.0 - 3.0));
+        Fixed(heights.fold(0.0, f32::max).min(2.0 * style.font.line_height()))
+    };
+    let (names, notes, line) =
+        (height(NAMES, text.heading), height(NOTES, text.note), text.note.font.line_height());
+    let [names, notes, _, area, tail, footer] =
+        bounds.rows([names, notes, Fixed(4.0), Share(1.0), Fixed(line + 8.0), Fixed(line)], 0.0);
     for index in 0..COLUMNS.len() {
         draw_label(scene, names.column(index, 3, 4.0), (&NAMES[index], &[]), text.heading);
         draw_label(scene, notes.column(index, 3, 4.0), (&NOTES[index], &[]), text.note);
@@ -69,24 +86,20 @@ pub fn draw(run: &VotingRun, now: Time, scene: &mut Scene) {
     let radius = Row::radius_max(area.w / 3.0 - 8.0, VOTERS).min(area.h / 22.0).clamp(8.5, 14.0);
     let tree = Tree { run, now, area, radius };
     let rounds = begun(run, now);
+    tree.draw_footer(scene, footer, &rounds[1..]);
     let shown = &rounds[rounds.len().saturating_sub(ROWS)..];
     let states: Vec<State> = shown.iter().map(|round| tree.state(round)).collect();
     for (row, state) in states.iter().enumerate() {
         tree.draw_branches(scene, row, state, &shown[row]);
         tree.draw_step(scene, row, state, &shown[row]);
     }
-    let rows: Vec<Row> = states
-        .iter()
-        .enumerate()
-        .map(|(row, it)| it.draw(scene, tree.place(row, it), radius))
-        .collect();
+    let draw = |(row, state): (usize, &State)| state.draw(scene, tree.place(row, state), radius);
+    let rows = Vec::from_iter(states.iter().enumerate().map(draw));
     let (last, state) = (rows[rows.len() - 1], &states[states.len() - 1]);
-    tree.draw_end(scene, (last, state), (rows.len(), tail));
+    tree.draw_end(scene, state, rows.len(), [last.rect, tail]);
     // The picture may have no other place for the voters, whom the narration names.
-    for voter in voters::all()
-        .filter(|it| scene.hits.iter().all(|hit| hit.target != actor(*it)))
-        .collect::<Vec<_>>()
-    {
+    let is_alone = scene.panes.len() < 2;
+    for voter in voters::all().filter(|_| is_alone) {
         let rect = Rect::around(last.slot(voter.index()), radius, radius);
         scene.add_hit(Hit::pointer_only(actor(voter), marked(voter), rect).symbol("vote"));
     }
@@ -121,7 +134,7 @@ impl Tree<'_> {
         let label = tr!("One round leads from {from} to {to}.", from = from.text(), to = to.text());
         let [from, to] = [self.place(row, from), self.place(row + 1, to)];
         let half = Row::new(from, VOTERS, self.radius).rect.h / 2.0 + 1.5;
-        let side = (to.x - from.x) * 0.25;
+        let side = 10.0 * self.radius * (to.x - from.x) / self.area.w;
         let (tail, tip) = (from.offset(side, half), to.offset(-side / 2.0, -half));
         let tip = tail.lerp(tip, share);
         if tail.distance(tip) > 8.0 {
@@ -142,8 +155,16 @@ impl Tree<'_> {
             state.valency == Valency::Both && self.run.rounds().rule == Rule::FirstThree;
         let color =
             if is_chosen && self.run.color() == Color::Red { Color::Red } else { Color::Ink };
-        let share = cast::progress(round.shown_from, end, self.now);
-        self.draw_edge(scene, row, (state, &self.state(next)), (share, Style::stroke(color, 2.5)));
+        let (share, next) = (cast::progress(round.shown_from, end, self.now), self.state(next));
+        self.draw_edge(scene, row, (state, &next), (share, Style::stroke(color, 2.5)));
+        // Without the picture of the round, the tree has the votes that arrive in time.
+        let [from, to] = [self.place(row, state), self.place(row + 1, &next)]
+            .map(|at| Row::new(at, VOTERS, self.radius));
+        let is_shown = scene.panes.len() == 1 && 0.0 < share && share < 1.0;
+        for vote in voters::all().filter(|_| is_shown).flat_map(|it| round.counted_by(it)) {
+            let at = from.slot(vote.from.index()).lerp(to.slot(vote.to.index()), share);
+            glyph::dot(scene, at, vote.purpose.value);
+        }
     }
 
     /// Draws the two other futures of a tie, unless the run itself goes there. Voters that wait for the
@@ -155,82 +176,64 @@ impl Tree<'_> {
         }
         let next = rounds.all.get(round.number as usize).map(|it| self.state(it));
         for value in [0, 1] {
-            let Some((voter, branch)) = branch(tie, value) else { continue };
+            let Some(branch) = branch(tie, value) else { continue };
             if next.is_some_and(|it| it.valency == branch.valency) {
                 continue;
             }
             self.draw_edge(scene, row, (tie, &branch), (1.0, Style::stroke(Color::Gray, 1.25)));
             let rect = branch.draw(scene, self.place(row + 1, &branch), self.radius).rect;
-            if row == 0 && scene.panes.len() == 1 && !NOTES[0].is_hidden(scene) {
-                let (value, name) = (bit(1 - value), marked(voter));
-                let [long, short] =
-                    [tr!("voter {name} misses a {value}"), tr!("a {value} is late for {name}")];
-                let room = Rect::around(
-                    self.place(0, &branch),
-                    self.area.w / 6.0 - 2.0,
-                    rect.h / 2.0 + 3.0,
-                );
-                scene.fit_text(room, &[&long, &short], scene.typography().label);
+            if row == 0 && scene.panes.len() == 1 {
+                let (label, style) = (&BRANCHES[usize::from(value)], scene.typography().label);
+                let at = self.place(0, &branch);
+                let room = Rect::around(at, self.area.w / 6.0 - 2.0, rect.h / 2.0);
+                let shorter = [tr!("a 1 is late"), tr!("a 0 is late")][usize::from(value)];
+                draw_label(scene, room, (label, &[shorter]), style);
             }
         }
     }
 
-    /// Marks the latest state, which is in the last of `count` rows, and says what follows it.
-    fn draw_end(
-        &self,
-        scene: &mut Scene,
-        (last, state): (Row, &State),
-        (count, tail): (usize, Rect),
-    ) {
-        let (rect, text) = (last.rect, scene.typography().label.bold());
+    /// Says what follows the latest state, which is in the last of `count` rows.
+    fn draw_end(&self, scene: &mut Scene, state: &State, count: usize, [rect, tail]: [Rect; 2]) {
+        let (x, text) = (rect.center().x, scene.typography().label.bold());
         let below = if count == ROWS { tail } else { Rect { y: rect.bottom() + 2.0, ..tail } };
-        let is_over = self.now >= self.run.computed_until();
-        let decided = state
-            .votes
-            .into_iter()
-            .zip(state.is_decided)
-            .find_map(|(vote, is)| vote.filter(|_| is));
-        let (width, height) = this_run_size(scene);
-        let mut mark =
-            Point::new(rect.center().x - width / 2.0 - 7.0, rect.bottom() + height / 2.0 + 2.0);
+        let decided = (0..VOTERS).find_map(|it| state.votes[it].filter(|_| state.is_decided[it]));
         if self.run.is_endless() && count == ROWS {
-            let x = rect.center().x;
-            scene.line(
-                Point::new(x, rect.bottom() + 3.0),
-                Point::new(x, below.bottom()),
-                Style::stroke(Color::Red, 2.5).dotted(),
-            );
+            let [from, to] = [rect.bottom() + 3.0, below.bottom()].map(|y| Point::new(x, y));
+            scene.line(from, to, Style::stroke(Color::Red, 2.5).dotted());
             let (_, room) = below.split_left(x + 9.0 - below.x);
             draw_label(scene, room, (&FOREVER, &[]), text.color(Color::Red).anchor(Anchor::Start));
-        } else if let Some(value) = decided.filter(|_| is_over) {
-            let room = Rect::around(
-                Point::new(rect.center().x, below.center().y),
-                self.area.w / 6.0,
-                below.h / 2.0,
-            );
-            scene.fit_text(
-                room,
-                &[&tr!("decides {value}", value = bit(value)), tr!("decides")],
-                text,
-            );
+        } else if let Some(value) = decided {
+            let room = Rect { x: x - self.area.w / 6.0, w: self.area.w / 3.0, ..below };
+            draw_label(scene, room, (&DECISIONS[usize::from(value)], &[]), text);
         }
-        if state.valency != Valency::Both {
-            // The middle column is empty beside a settled state.
-            let side = if state.valency == Valency::Only(0) { 1.0 } else { -1.0 };
-            mark = rect.center().offset(side * (rect.w / 2.0 + width / 2.0 + 5.0), 0.0);
-        } else if count < ROWS {
-            mark.x = rect.center().x;
+    }
+
+    /// Explains the digits, and draws one bead for each round. It has the colour of the state in `results`.
+    fn draw_footer(&self, scene: &mut Scene, mut line: Rect, results: &[Round]) {
+        let style = scene.typography().note.anchor(Anchor::Start);
+        let count = self.run.game.rounds as usize;
+        if scene.marks_choice || results.len() >= ROWS {
+            let pitch = (line.w / 48.0).min(11.0);
+            let (rest, beads) = line.split_left(line.w - pitch * count as f32);
+            for index in 0..count {
+                let valency = results.get(index).map(|it| self.state(it).valency);
+                let style = Style::fill(valency.map_or(Color::Line, state::color));
+                scene.circle(beads.column(index, count, 0.0).center(), pitch * 0.4, style);
+            }
+            let done = results.len();
+            let text = tr!("{done} of {count} round" | "{done} of {count} rounds" % count);
+            line.w = scene.fit_text(rest.inset(5.0, 0.0), &[&text], style.end()).x - line.x - 6.0;
         }
-        mark_this_run(scene, mark);
+        draw_label(scene, line, (&DIGITS, &[]), style);
     }
 }
 
-/// Returns the state after a tie in which one voter changes its vote to `value`, with that voter.
+/// Returns the state after a tie in which one voter changes its vote to `value`.
 /// It does so if the vote of its only ally is late.
-fn branch(tie: &State, value: Bit) -> Option<(NodeId, State)> {
+fn branch(tie: &State, value: Bit) -> Option<State> {
     let mut others = voters::all().filter(|it| tie.votes[it.index()] == Some(1 - value));
     let voter = if value == 0 { others.last() } else { others.next() }?;
     let mut votes = tie.votes;
     votes[voter.index()] = Some(value);
-    Some((voter, State::new(votes)))
+    Some(State::new(votes))
 }
