@@ -5,6 +5,7 @@ mod card;
 mod flights;
 pub mod glyph;
 mod heading;
+mod labels;
 mod messages;
 mod panes;
 mod processes;
@@ -26,8 +27,8 @@ use i18n::tr;
 use machine::{NodeId, Time};
 use scene::{Color, Playback, Rect, Scene, Shape, Style};
 
+pub use labels::LABELS;
 pub use panes::PANES;
-pub use summary::LABELS;
 
 /// The style of an ordinary message.
 pub const MESSAGE: MessageStyle = MessageStyle {

@@ -69,8 +69,6 @@ pub struct EdgeRun {
     pub finding: Finding,
     /// The number of messages that the network has lost.
     pub losses: usize,
-    /// True if the run has had more losses or crashes than the theorem's model allows.
-    pub is_outside_model: bool,
     /// True if the processes are the four voters.
     pub has_voters: bool,
 }
@@ -83,7 +81,6 @@ impl EdgeRun {
             processes: nodes.iter().map(|node| Process::of(report.run, node)).collect(),
             finding: Finding::of(report),
             losses: report.record().random_losses(report.now),
-            is_outside_model: report.exceeds_theorem(),
             has_voters: voters::rule(report.params).is_some(),
         }
     }

@@ -83,7 +83,9 @@ pub static ENTRY: Entry = Entry {
         "safety-note",
         "liveness-note",
         "asynchrony-note",
+        "no-safety-note",
         "no-liveness-note",
+        "no-asynchrony-note",
         "impossible-note",
     ],
     models: &[

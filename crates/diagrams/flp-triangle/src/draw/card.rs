@@ -1,5 +1,6 @@
 //! A *card* of the triangle: the processes of one run in a row, above their outcome.
 
+use super::labels::{DECIDED, ENDLESS, INVALID, REST_DECIDED, STALLED, TWO_VALUES, UNDECIDED};
 use super::{Picture, flights, heading};
 use crate::edges::EdgeRun;
 use crate::finding::{Progress, Safety};
@@ -7,11 +8,12 @@ use crate::text;
 use diagram_kit::agreement::actor;
 use diagram_kit::agreement::notation::bit;
 use diagram_kit::cast::{self, Status};
-use diagram_kit::summary::CORNER_RADIUS;
-use i18n::tr;
+use diagram_kit::summary::{CORNER_RADIUS, draw_wordings, outline_choice};
+use figure::panes::Label;
+use i18n::{tr, translate};
 use machine::{NodeId, Time};
 use scene::number::duration;
-use scene::{Color, DrawnNetwork, DrawnNode, Hit, Point, Rect, Scene, Style};
+use scene::{Color, DrawnNetwork, DrawnNode, Hit, Point, Rect, Scene, Style, TextStyle};
 
 /// The places of the processes.
 #[derive(Clone, Copy)]
@@ -40,15 +42,17 @@ impl Seats {
 
 /// Draws the outline of a card, which is dark if the reader has chosen it.
 pub fn draw_outline(scene: &mut Scene, rect: Rect, is_chosen: bool) {
-    let (color, width) = if is_chosen { (Color::Ink, 2.5) } else { (Color::Line, 1.25) };
-    scene.rect(rect, CORNER_RADIUS, Style::stroke(color, width).filled(Color::Surface));
+    scene.rect(rect, CORNER_RADIUS, Style::stroke(Color::Line, 1.25).filled(Color::Surface));
+    if is_chosen {
+        outline_choice(scene, rect, CORNER_RADIUS);
+    }
 }
 
-/// Draws the end of a run that is not the figure's own.
+/// Draws the end of a run that does not play.
 pub fn draw_ended(scene: &mut Scene, run: &EdgeRun, seats: Seats, outcome: Rect) {
     draw_processes(scene, run, seats);
-    let (wordings, _) = describe(run, None);
-    scene.fit_text(outcome, &wordings.each_ref().map(String::as_str), scene.typography().note);
+    let (label, details) = describe(run, None);
+    draw_outcome(scene, outcome, (label, &details), scene.typography().note);
 }
 
 /// Draws the figure's own run at the playhead, with its messages.
@@ -59,9 +63,10 @@ pub fn draw_playing(
     (seats, outcome): (Seats, Rect),
 ) {
     let (now, rounds) = (picture.now(), picture.report().rounds());
-    let (wordings, color) = describe(run, rounds.as_ref().map(|it| it.shown_at(now).number));
-    let style = scene.typography().label.bold().color(color);
-    scene.fit_text(outcome, &wordings.each_ref().map(String::as_str), style);
+    let (label, details) = describe(run, rounds.as_ref().map(|it| it.shown_at(now).number));
+    let color =
+        if [DECIDED, REST_DECIDED, UNDECIDED].contains(&label) { Color::Ink } else { Color::Red };
+    draw_outcome(scene, outcome, (label, &details), scene.typography().label.bold().color(color));
     // The bar of the elapsed time is half full after 250 ms, and has room for any run.
     let bar = Rect { y: outcome.bottom(), h: 2.5, ..outcome.inset(outcome.w / 8.0, 0.0) };
     heading::draw_progress(bar, &[now + Time::us(1)], [now, now + Time::ms(250)], scene);
@@ -93,38 +98,35 @@ fn draw_processes(scene: &mut Scene, run: &EdgeRun, seats: Seats) {
     }
 }
 
-/// Returns a long and a short wording of a run's outcome, and its colour. `round` is the round that
-/// the four voters are playing.
-fn describe(run: &EdgeRun, round: Option<u32>) -> ([String; 2], Color) {
-    let only = |text: &str| [text.to_owned(), String::new()];
+fn draw_outcome(scene: &mut Scene, room: Rect, (label, details): (Label, &str), style: TextStyle) {
+    let wordings = [details, translate(label.text)];
+    draw_wordings(scene, room, (&label, &wordings[usize::from(details.is_empty())..]), style);
+}
+
+/// Returns the label of a run's outcome, and a more exact wording if there is one. `round` is the round
+/// that the four voters are playing.
+fn describe(run: &EdgeRun, round: Option<u32>) -> (Label, String) {
     let (value, count) = (run.finding.value.map_or_default(bit), run.losses);
     let has_crash = run.processes.iter().any(|it| it.status == Status::Crashed);
-    let wordings = match (&run.finding.safety, run.finding.progress, round) {
-        (Safety::Disagreement(_), ..) => only(tr!("they disagree")),
-        (Safety::DoubleChoice(_), ..) => only(tr!("both chosen")),
-        (Safety::Invalid(_), ..) => only(tr!("not valid")),
-        (_, Progress::Decided(at), _) => {
-            let time = duration(at.as_us());
-            let wordings = match has_crash {
-                true => [tr!("the rest decide {value} in {time}"), tr!("the rest decide {value}")],
-                false => [tr!("all decide {value} in {time}"), tr!("all decide {value}")],
-            };
-            return (wordings, Color::Ink);
+    match (&run.finding.safety, run.finding.progress, round) {
+        (Safety::Disagreement(_), ..) => (TWO_VALUES, tr!("they disagree").to_owned()),
+        (Safety::DoubleChoice(_), ..) => (TWO_VALUES, tr!("both chosen").to_owned()),
+        (Safety::Invalid(_), ..) => (INVALID, String::new()),
+        (_, Progress::Decided(at), _) => match (has_crash, duration(at.as_us())) {
+            (true, time) => (REST_DECIDED, tr!("the rest decide {value} in {time}")),
+            (false, time) => (DECIDED, tr!("all decide {value} in {time}")),
+        },
+        (_, Progress::Endless(_), Some(round)) => (ENDLESS, tr!("round {round}, still tied")),
+        (_, Progress::Endless(_), None) => (ENDLESS, String::new()),
+        (_, Progress::Stalled, _) if run.finding.value.is_some() => {
+            (STALLED, tr!("some are stalled").to_owned())
         }
-        (_, Progress::Endless(_), Some(round)) => {
-            [tr!("round {round}, still tied"), tr!("still tied").to_owned()]
+        (_, Progress::Stalled, _) if count > 0 && run.has_voters => {
+            (STALLED, tr!("stalled, one vote lost" | "stalled, {count} votes lost" % count))
         }
-        (_, Progress::Endless(_), None) if run.has_voters => only(tr!("tied forever")),
-        (_, Progress::Endless(_), None) => only(tr!("never decides")),
-        (_, Progress::Stalled, _) if run.finding.value.is_some() => only(tr!("some are stalled")),
-        (_, Progress::Stalled, _) if count > 0 && run.has_voters => [
-            tr!("stalled, one vote lost" | "stalled, {count} votes lost" % count),
-            tr!("stalled").to_owned(),
-        ],
-        (_, Progress::Stalled | Progress::NoMajority, _) => only(tr!("stalled")),
-        (_, Progress::AllCrashed, _) => only(tr!("All have crashed")),
-        (_, Progress::Running, Some(round)) => return (only(&tr!("round {round}")), Color::Ink),
-        _ => return (only(tr!("undecided")), Color::Ink),
-    };
-    (wordings, Color::Red)
+        (_, Progress::Stalled | Progress::NoMajority, _) => (STALLED, String::new()),
+        (_, Progress::AllCrashed, _) => (STALLED, tr!("All have crashed").to_owned()),
+        (_, Progress::Running, Some(round)) => (UNDECIDED, tr!("round {round}")),
+        _ => (UNDECIDED, String::new()),
+    }
 }

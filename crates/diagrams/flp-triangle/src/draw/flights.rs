@@ -4,6 +4,7 @@
 //! vote waits above the inbox until the others have arrived.
 
 use super::card::Seats;
+use super::labels::LATE_VOTE;
 use super::{LATE, MESSAGE, Picture};
 use crate::protocol::Protocol;
 use diagram_kit::agreement::notation::{bit, tint};
@@ -123,12 +124,16 @@ pub fn draw_votes(scene: &mut Scene, rounds: &Rounds, now: Time, seats: Seats) {
     let late: Vec<Point> = inboxes.iter().filter_map(|it| it.draw_votes(scene)).collect();
     // One label explains all late votes. It is beside one, or else above it once the votes rest.
     let Some(&at) = late.get(late.len().saturating_sub(1) / 2) else { return };
-    let (style, wordings) = (scene.typography().label.bold().color(Color::Red), [tr!("late")]);
+    let (style, text) = (scene.typography().label.bold().color(Color::Red), LATE_VOTE.shown(scene));
     let side = (seats.pitch() / 2.0).copysign(seats.row.center().x - at.x);
     let gap = Rect::around(at.offset(side, 0.0), side.abs() - radius - 5.0, seats.air.h);
-    let is_beside = try_fit(scene, gap, gap.center(), &wordings, style).is_some();
+    let is_beside = text.is_empty() || try_fit(scene, gap, gap.center(), &[&text], style).is_some();
     if !is_beside && rounds.shown_at(now).ended_at() <= now {
-        try_fit(scene, seats.air, gap.center().offset(0.0, -radius - 12.0), &wordings, style);
+        let above = gap.center().offset(0.0, -radius - 12.0);
+        let is_missing = try_fit(scene, seats.air, above, &[&text], style).is_none();
+        if is_missing && LATE_VOTE.renamed(scene).is_some() {
+            scene.report_dropped(&[&text]);
+        }
     }
 }
 

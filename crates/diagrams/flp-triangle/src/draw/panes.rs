@@ -29,7 +29,11 @@ pub const PANES: &[Pane] = &[
     Pane { default_when: Some(("voters", "off")), ..Pane::new(STAGE, tr!(const "Votes"), (305.0, 260.0)) }.about(
         tr!(const "The processes exchange their messages, under the protocol that the chosen properties allow."),
     ),
-    Pane { default_unless: WHOLE_STAGE, ..Pane::new(SUMMARY, tr!(const "Triangle"), (330.0, 290.0)) }
+    Pane {
+        default_unless: WHOLE_STAGE,
+        controls: &["give", "crashes", "lat"],
+        ..Pane::new(SUMMARY, tr!(const "Triangle"), (330.0, 290.0))
+    }
         .about(tr!(
             const "A triangle has the corners safety, liveness and asynchrony. Each edge gives up \
                    one corner, and shows the outcome of a run."

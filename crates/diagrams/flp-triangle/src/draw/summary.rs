@@ -3,6 +3,7 @@
 //! coins or without crashes, has its card below the triangle.
 
 use super::card::{self, Seats};
+use super::labels::{self, CONDITIONS, CORNER_TEXTS, LUCKY, MIDDLE};
 use super::{CHOSEN_EDGE, EDGE, Picture, glyph};
 use crate::claim::{Assumption, Witness};
 use crate::corners::{CORNERS, KeptCorners};
@@ -11,62 +12,11 @@ use crate::finding::{Progress, Safety};
 use crate::params::GivenUp;
 use crate::target::TriangleTarget;
 use diagram_kit::summary::{draw_label, draw_wordings};
-use figure::panes::Label;
+use figure::Measurement;
 use i18n::tr;
+use machine::Ratio;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Color, Hit, Point, Rect, Scene, Shape, Style};
-
-/// The labels of one corner, and of the edge that gives it up.
-struct Corner {
-    color: Color,
-    name: Label,
-    meaning: Label,
-    edge: Label,
-    /// The four voters' rule on that edge.
-    rule: Label,
-}
-
-/// The top, left and right corners.
-const TEXTS: [Corner; 3] = [
-    Corner {
-        color: Color::Blue,
-        name: Label { id: "safety", text: tr!(const "Safety") },
-        meaning: Label { id: "safety-note", text: tr!(const "one proposal wins") },
-        edge: Label { id: "no-safety", text: tr!(const "Give up safety") },
-        rule: Label { id: "no-safety-note", text: tr!(const "decide at once") },
-    },
-    Corner {
-        color: Color::Green,
-        name: Label { id: "liveness", text: tr!(const "Liveness") },
-        meaning: Label { id: "liveness-note", text: tr!(const "everyone decides") },
-        edge: Label { id: "no-liveness", text: tr!(const "Give up liveness") },
-        rule: Label { id: "no-liveness-note", text: tr!(const "decide if 3 agree") },
-    },
-    Corner {
-        color: Color::Red,
-        name: Label { id: "asynchrony", text: tr!(const "Asynchrony") },
-        meaning: Label { id: "asynchrony-note", text: tr!(const "no delay limit") },
-        edge: Label { id: "no-asynchrony", text: tr!(const "Assume a delay limit") },
-        rule: Label { id: "no-asynchrony-note", text: tr!(const "wait for late votes") },
-    },
-];
-const MIDDLE: Label = Label { id: "impossible", text: tr!(const "all three: impossible") };
-const CONDITIONS: Label =
-    Label { id: "impossible-note", text: tr!(const "if deterministic and crash-tolerant") };
-
-/// The labels that an author can rename.
-pub const LABELS: &[Label] = &{
-    let mut labels = [MIDDLE; 4 * TEXTS.len() + 2];
-    let mut index = 0;
-    while index < TEXTS.len() {
-        let Corner { name, meaning, edge, rule, .. } = TEXTS[index];
-        (labels[4 * index], labels[4 * index + 1]) = (name, meaning);
-        (labels[4 * index + 2], labels[4 * index + 3]) = (edge, rule);
-        index += 1;
-    }
-    labels[4 * index + 1] = CONDITIONS;
-    labels
-};
 
 /// The largest size of the drawing.
 const SIZE_MAX: (f32, f32) = (900.0, 500.0);
@@ -102,7 +52,7 @@ struct Summary<'a> {
     picture: &'a Picture<'a>,
     /// The figure's own run.
     own: EdgeRun,
-    /// The index of the corner that this run gives up.
+    /// The index of the corner that this run gives up, unless all three cards are alike.
     chosen: Option<usize>,
     area: Rect,
     /// The boxes of the corners.
@@ -114,17 +64,22 @@ struct Summary<'a> {
 
 /// Draws the triangle into the present pane.
 pub fn draw(picture: &Picture<'_>, scene: &mut Scene) {
-    let (text, chosen) = (scene.typography(), chosen_corner(picture.params));
+    let (text, own) = (scene.typography(), EdgeRun::of(&picture.report()));
+    let is_escape = chosen_corner(picture.params).is_none();
+    let is_moving = picture.play.is_playing || own.finding.progress == Progress::Running;
+    let is_live = scene.marks_choice || !scene.print || is_moving;
+    let chosen = chosen_corner(picture.params).filter(|_| is_live);
     let whole = scene.bounds().inset(1.5, 1.5).centered(SIZE_MAX.0, SIZE_MAX.1);
     let line = text.label.font.line_height();
     let size = CardSize::new(whole, line);
-    // A small triangle has no room for the conditions in its middle.
-    let footer = Fixed(if scene.is_roomy() { 0.0 } else { line + 1.0 });
-    let escape = Fixed(if chosen.is_some() { 0.0 } else { size.row * 1.9 + 18.0 });
+    // A small triangle has no room for the conditions in its middle, and its faults replace them.
+    let faults = describe_faults(picture, scene);
+    let footer = Fixed(if scene.is_roomy() && faults.is_none() { 0.0 } else { line + 1.0 });
+    let escape = Fixed(if is_escape { size.row * 1.9 + 18.0 } else { 0.0 });
     let [area, footer, escape] = whole.rows([Share(1.0), footer, escape], 0.0);
     let w = (area.w * 0.21).max(92.0);
     let h = text.heading.font.line_height() + line + size.padding + 2.0;
-    let base = area.bottom() - size.height(false, false) / 2.0 - h / 2.0;
+    let base = area.bottom() - size.height(!is_live && !is_escape, false) / 2.0 - h / 2.0;
     // A chosen card may reach up beside the top corner.
     let top = w.min(area.w - 2.0 * size.widths[1] - 4.0);
     let boxes = [
@@ -136,15 +91,28 @@ pub fn draw(picture: &Picture<'_>, scene: &mut Scene) {
     let tallest = size.height(true, chosen.is_some());
     let lowest = area.bottom() - tallest - 4.0;
     let cards_bottom = (area.y + h + tallest).midpoint(lowest).min(lowest);
-    let own = EdgeRun::of(&picture.report());
     let summary = Summary { picture, own, chosen, area, boxes, size, cards_bottom };
     (0..CORNERS.len()).for_each(|corner| summary.draw_line(scene, corner));
     (0..CORNERS.len()).for_each(|corner| summary.draw_card(scene, corner));
     (0..CORNERS.len()).for_each(|corner| summary.draw_corner(scene, corner));
-    summary.draw_middle(scene, footer);
-    if chosen.is_none() {
+    summary.draw_middle(scene, footer, faults);
+    if is_escape {
         summary.draw_escape(scene, escape.split_top(8.0).1);
     }
+}
+
+/// Names the faults, and says if the theorem does not cover them.
+fn describe_faults(picture: &Picture<'_>, scene: &Scene) -> Option<String> {
+    let count = picture.record().down_at(picture.now()).len().max(picture.params.crashes as usize);
+    let loss = Measurement::share(picture.params.loss.as_f64());
+    let text = match (picture.params.loss > Ratio::ZERO, count) {
+        (false, 0) => return None,
+        (false, 1) => labels::ONE_CRASH.shown(scene),
+        (false, _) => tr!("These crashes are outside FLP's model").to_owned(),
+        (true, 0) => tr!("{loss} message loss is outside FLP's model"),
+        (true, _) => tr!("With crashes and {loss} loss, outside FLP's model"),
+    };
+    Some(text).filter(|it| !it.is_empty())
 }
 
 impl Summary<'_> {
@@ -161,7 +129,8 @@ impl Summary<'_> {
 
     fn draw_line(&self, scene: &mut Scene, corner: usize) {
         let (from, to) = self.ends(corner);
-        scene.line(from, to, if self.chosen == Some(corner) { CHOSEN_EDGE } else { EDGE });
+        let is_marked = self.chosen == Some(corner) && scene.marks_choice;
+        scene.line(from, to, if is_marked { CHOSEN_EDGE } else { EDGE });
         let (position, rect) =
             (KeptCorners::without(corner), Rect::around(from.lerp(to, 0.5), 4.0, 4.0));
         let hit = Hit::pointer_only(TriangleTarget::Position(position.0), position.label(), rect);
@@ -177,12 +146,13 @@ impl Summary<'_> {
         Rect::new(x - width / 2.0, bottom - height, width, height)
     }
 
-    /// Draws the card on the edge opposite a corner. Only the chosen card states the voters' rule.
+    /// Draws the card on the edge opposite a corner. A card beside the chosen one omits the voters' rule.
     fn draw_card(&self, scene: &mut Scene, corner: usize) {
-        let (texts, text, run) = (&TEXTS[corner], scene.typography(), self.run(corner));
-        let is_chosen = self.chosen == Some(corner);
-        let has_rule = is_chosen && run.has_voters || texts.rule.renamed(scene).is_some();
-        let has_rule = has_rule && !texts.rule.is_hidden(scene);
+        let ([_, _, name, rule_label], text) = (CORNER_TEXTS[corner], scene.typography());
+        let (is_chosen, run) = (self.chosen == Some(corner), self.run(corner));
+        let is_plain = self.chosen.is_none() && chosen_corner(self.picture.params).is_some();
+        let usual = (is_chosen || is_plain) && run.has_voters;
+        let has_rule = rule_label.renamed(scene).map_or(usual, |it| !it.is_empty());
         let CardSize { padding, line, row, .. } = self.size;
         let rect = self.card(corner, self.size.height(has_rule, is_chosen));
         card::draw_outline(scene, rect, is_chosen);
@@ -193,9 +163,9 @@ impl Summary<'_> {
         let rows = [Fixed(line), rule, Share(1.0), Fixed(row), Fixed(padding / 2.0), Fixed(line)];
         let [title, rule, air, row, _, outcome] = rect.inset(3.0, padding).rows(rows, 0.0);
         let shorter = [tr!("No safety"), tr!("No liveness"), tr!("Limit delays")][corner];
-        draw_label(scene, title, (&texts.edge, &[shorter]), text.label.bold());
+        draw_label(scene, title, (&name, &[shorter]), text.label.bold());
         if has_rule {
-            draw_label(scene, rule, (&texts.rule, &[]), text.note);
+            draw_label(scene, rule, (&rule_label, &[]), text.note);
         }
         let seats = Seats { row, air, count: run.processes.len() };
         match is_chosen {
@@ -204,12 +174,14 @@ impl Summary<'_> {
         }
     }
 
-    /// Draws a corner, which is dashed if the run gives it up.
+    /// Draws a corner, which is dashed if the reader has given it up.
     fn draw_corner(&self, scene: &mut Scene, corner: usize) {
-        let (rect, texts, text) = (self.boxes[corner], &TEXTS[corner], scene.typography());
-        let property = CORNERS[corner];
+        let (rect, [title, gloss, ..], text) =
+            (self.boxes[corner], CORNER_TEXTS[corner], scene.typography());
+        let (property, color) = (CORNERS[corner], [Color::Blue, Color::Green, Color::Red][corner]);
         let is_kept = property.holds(self.picture.params) && self.chosen != Some(corner);
-        glyph::property(scene, rect, (is_kept, texts.color));
+        let is_kept = is_kept || !scene.marks_choice;
+        glyph::property(scene, rect, (is_kept, color));
         let (name, meaning) = (property.label(), property.short_meaning());
         let (label, symbol) = match is_kept {
             true => (tr!("{name}, {meaning}: kept"), "assumed"),
@@ -217,30 +189,26 @@ impl Summary<'_> {
         };
         scene.add_hit(Hit::new(TriangleTarget::Assumption(property), label, rect).symbol(symbol));
         if is_kept {
-            scene.rect(rect, 7.0, Style::fill(texts.color).alpha(32));
+            scene.rect(rect, 7.0, Style::fill(color).alpha(32));
         }
         let room = rect.inset(2.0, self.size.padding / 2.0 + 1.0);
         let (name, note) = room.split_top(text.heading.font.line_height());
         let shorter = [tr!("all agree"), tr!("all decide"), tr!("any delay")][corner];
-        let name = if texts.meaning.is_hidden(scene) { room } else { name };
-        draw_label(scene, name, (&texts.name, &[]), text.heading);
-        draw_label(scene, note, (&texts.meaning, &[shorter]), text.label);
+        let name = if gloss.is_hidden(scene) { room } else { name };
+        draw_label(scene, name, (&title, &[]), text.heading);
+        draw_label(scene, note, (&gloss, &[shorter]), text.label);
     }
 
-    /// Draws the verdict on keeping all three corners. Its conditions are in `footer`, if that has room.
-    fn draw_middle(&self, scene: &mut Scene, footer: Rect) {
+    /// Draws the verdict on keeping all three corners. The faults, or else the conditions, may be in `footer`.
+    fn draw_middle(&self, scene: &mut Scene, footer: Rect, faults: Option<String>) {
         let (text, CardSize { line, row, .. }) = (scene.typography(), self.size);
         let (left, right) = (self.card(2, 0.0).right() + 3.0, self.card(1, 0.0).x - 3.0);
         let bottom = self.cards_bottom;
         let lines = |bottom: f32, count: f32| {
             Rect::new(left, bottom - count * line, right - left, count * line)
         };
-        let (verdict, note) = match footer.h > 0.0 {
-            true => (lines(bottom, 2.0), footer),
-            false => {
-                (lines(bottom - 2.0 * line, 1.0), lines(bottom, 2.0).centered(165.0, 2.0 * line))
-            }
-        };
+        let verdict =
+            if scene.is_roomy() { lines(bottom - 2.0 * line, 1.0) } else { lines(bottom, 2.0) };
         let size = row / 3.0;
         let at = Point::new(verdict.center().x, verdict.y - size - 5.0);
         scene.mark(at, Shape::Cross, size, Style::stroke(Color::Red, 3.0));
@@ -249,20 +217,23 @@ impl Summary<'_> {
         let finding = &self.run(waiting.unwrap_or_default()).finding;
         let style = text.label.bold().color(Color::Red);
         let rect = match (&finding.safety, finding.progress) {
-            (Safety::Holds, Progress::Decided(_)) if MIDDLE.renamed(scene).is_none() => {
-                let wordings = [tr!("all three: not guaranteed"), tr!("not guaranteed")];
-                scene.fit_text(verdict, &wordings, style)
+            (Safety::Holds, Progress::Decided(_)) => {
+                draw_label(scene, verdict, (&LUCKY, &[tr!("not guaranteed")]), style)
             }
             _ => draw_label(scene, verdict, (&MIDDLE, &[tr!("impossible")]), style),
         };
-        match self.outside_model() {
-            Some(fault) => scene.fit_text(note, &[fault], text.label),
-            None if footer.h > 0.0 => {
-                let whole = tr!("No deterministic, crash-tolerant protocol has all three");
-                draw_wordings(scene, note, (&CONDITIONS, &[whole]), text.note)
-            }
-            None => draw_label(scene, note, (&CONDITIONS, &[]), text.note),
-        };
+        if scene.is_roomy() {
+            draw_label(
+                scene,
+                lines(bottom, 2.0).centered(165.0, 2.0 * line),
+                (&CONDITIONS, &[]),
+                text.note,
+            );
+        } else if faults.is_none() {
+            let whole = tr!("No deterministic, crash-tolerant protocol has all three");
+            draw_wordings(scene, footer, (&CONDITIONS, &[whole]), text.note);
+        }
+        faults.inspect(|it| _ = scene.fit_text(footer, &[it], text.label));
         let rect = rect.union(Rect::around(at, size, size));
         let all = KeptCorners::ALL;
         let hit = match Witness::of(self.picture.params) {
@@ -274,37 +245,25 @@ impl Summary<'_> {
         scene.add_hit(hit.symbol("impossible"));
     }
 
-    /// Names the faults of a stalled run on an edge, if the theorem does not cover them.
-    fn outside_model(&self) -> Option<&'static str> {
-        let is_stalled = |run: &&EdgeRun| {
-            let progress = run.finding.progress;
-            run.is_outside_model && matches!(progress, Progress::Stalled | Progress::NoMajority)
-        };
-        let run = (0..CORNERS.len()).map(|corner| self.run(corner)).find(is_stalled)?;
-        Some(match run.losses {
-            0 => tr!("These crashes are outside FLP's model"),
-            _ => tr!("Message loss is outside FLP's model"),
-        })
-    }
-
     /// Draws the card of a run that keeps all three corners, because it gives up another assumption.
     fn draw_escape(&self, scene: &mut Scene, area: Rect) {
         let (text, rect) = (scene.typography(), area.centered(640.0, area.h));
-        let title = match GivenUp::of(self.picture.params) {
-            GivenUp::Determinism => tr!("Toss coins"),
-            _ => tr!("Assume no crash"),
-        };
-        let verdict = match self.picture.report().voids_guarantees() {
-            true => [tr!("No guarantee with these faults"), tr!("No guarantee")],
-            false => [tr!("all three: possible"), tr!("possible")],
+        let has_coins = GivenUp::of(self.picture.params) == GivenUp::Determinism;
+        let title = if has_coins { labels::COINS } else { labels::NO_CRASH };
+        let (verdict, shorter) = match self.picture.report().voids_guarantees() {
+            true => (labels::VOID, tr!("No guarantee")),
+            false => (labels::POSSIBLE, tr!("possible")),
         };
         card::draw_outline(scene, rect, true);
-        scene.add_hit(Hit::pointer_only(TriangleTarget::Claim, title, rect).symbol("possible"));
+        scene.add_hit(
+            Hit::pointer_only(TriangleTarget::Claim, i18n::translate(title.text), rect)
+                .symbol("possible"),
+        );
         let [words, stage, outcome] =
             rect.inset(5.0, 4.0).columns([Share(1.15), Share(1.1), Share(0.9)], 2.0);
         let (name, note) = words.centered(words.w, 2.0 * self.size.line).split_top(self.size.line);
-        scene.fit_text(name, &[title], text.label.bold());
-        scene.fit_text(note, &verdict, text.label);
+        draw_label(scene, name, (&title, &[]), text.label.bold());
+        draw_label(scene, note, (&verdict, &[shorter]), text.label);
         let (air, row) = stage.split_top(stage.h - self.size.row);
         let seats = Seats { row, air, count: self.own.processes.len() };
         card::draw_playing(scene, self.picture, &self.own, (seats, outcome));

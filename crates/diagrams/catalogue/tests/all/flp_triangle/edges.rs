@@ -53,7 +53,7 @@ fn an_edge_shows_the_end_of_the_run_that_its_click_opens() {
             figure.seek(figure.end());
             assert_eq!(figure.param_value("give").as_deref(), Some(give), "{link}");
             let shown = outcome(&mut figure, edge);
-            let is_tied = promised == "tied forever" && shown.ends_with("still tied");
+            let is_tied = promised == "never decides" && shown.ends_with("still tied");
             assert!(is_tied || promised == shown, "{link}, {give}: {promised}, then {shown}");
         }
     }
@@ -102,7 +102,7 @@ fn a_stall_after_message_loss_is_called_outside_the_model() {
     assert_eq!(result.lines(), ("Stalled", Some("Outside FLP's model")));
     for size in PAGE_SIZES {
         let drawn = texts(&draw(&mut figure, 0, size)).join(" ");
-        assert!(drawn.contains("Message loss is outside FLP's model"), "{drawn}");
+        assert!(drawn.contains("% message loss is outside FLP's model"), "{drawn}");
     }
 }
 
