@@ -60,6 +60,8 @@ const NOT_LINEARIZABLE: Style = Style::fill(Color::Green).alpha(150);
 const UNCERTAINTY: Style = Style::fill(Color::Blue).alpha(36);
 /// The style of a region that a theorem rules out.
 pub const IMPOSSIBLE: Style = Style::fill(Color::Red).alpha(36);
+/// The style of the region in which a faster design exists.
+pub const BEHIND: Style = Style::fill(Color::Green).alpha(36);
 /// The style of the user's design.
 pub const USER: Style = Style::fill(Color::Blue).outlined(Color::Surface, 1.5);
 /// The style of the user's previous design.
@@ -192,6 +194,27 @@ impl Chart<'_> {
 /// names inside the plot.
 fn is_sparse(axes: [Axis; 2]) -> bool {
     axes.iter().all(|axis| axis.is_configured())
+}
+
+/// Returns the corners of the staircase through a frontier's points, from the top of `plot` to its right
+/// side, and shades the region behind it.
+pub fn staircase(
+    scene: &mut Scene,
+    plot: Rect,
+    points: &[Point],
+    shade: Option<Style>,
+) -> Vec<Point> {
+    let (mut line, mut y) = (Vec::new(), plot.y);
+    for &at in points {
+        line.extend([Point::new(at.x, y), at]);
+        y = at.y;
+    }
+    line.extend(points.last().map(|_| Point::new(plot.right(), y)));
+    if let Some(style) = shade.filter(|_| !line.is_empty()) {
+        let outline = scene.path().polyline(line.iter().copied());
+        outline.line_to(Point::new(plot.right(), plot.y)).close().draw(style);
+    }
+    line
 }
 
 /// Returns the name of the user's design.
@@ -388,21 +411,11 @@ impl Canvas<'_> {
     fn draw_frontier(&mut self, frontier: &[&Measurement], scope: Scope) -> Vec<Point> {
         let (rect, designs) = (self.plot.rect, self.chart.designs);
         let is_linearizable = scope == Scope::Linearizable;
-        let (mut line, mut y) = (Vec::new(), rect.y);
-        for at in frontier.iter().map(|design| self.position(design)) {
-            line.extend([Point::new(at.x, y), at]);
-            y = at.y;
-        }
+        let points = Vec::from_iter(frontier.iter().map(|design| self.position(design)));
+        let shade = is_linearizable.then_some(Style::fill(Color::Gray).alpha(16));
+        let line = staircase(self.scene, rect, &points, shade);
         if line.is_empty() {
             return line;
-        }
-        line.push(Point::new(rect.right(), y));
-        if is_linearizable {
-            let outline = self.scene.path().polyline(line.iter().copied());
-            outline
-                .line_to(Point::new(rect.right(), rect.y))
-                .close()
-                .draw(Style::fill(Color::Gray).alpha(16));
         }
         // With random faults, other seeds would put other designs on the frontier.
         let (style, name) = match self.chart.params.values.is_too_noisy() {

@@ -16,7 +16,7 @@
 //! - `finding` decides if the user's design is on the frontier, and `ranking` words that result.
 //! - `measure` samples the user's design for the sliders' curves.
 //! - `picture` draws the panes, and `placement` edits a design on the map.
-//! - `summary` draws the three zones.
+//! - `summary` draws the three zones, and `labels` has their texts.
 //! - `reason` answers "Why?".
 //! - `draw` draws the chart, and `bounds` defines the regions that theorems rule out.
 //! - `scale` chooses the ranges of the axes, and `narration` describes the main run.
@@ -36,6 +36,7 @@ mod bounds;
 mod diagram;
 mod draw;
 mod finding;
+mod labels;
 mod measure;
 mod narration;
 mod params;
@@ -72,7 +73,8 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     panes: picture::PANES,
     retired_panes: picture::RETIRED_PANES,
-    labels: summary::LABELS,
+    labels: labels::LABELS,
+    retired_labels: &["systems", "cap-system", "pacelc-system", "quorum-system"],
     minor_labels: &["gap"],
     offers: OFFERS,
     retired: &[figure::Retired::view("history", "lanes")],

@@ -118,9 +118,9 @@ params! {
         /// The configuration of your store, which is compared with all other designs.
         "store" store: Choice(StoreKind) = StoreKind::Lease, label "your store";
         /// The number of replicas that must store a write before it is confirmed.
-        "w" write_quorum: Count("replicas") = 5, in 1..=5, label "a write waits for (W)", when ("store", "quorums");
+        "w" write_quorum: Count("replicas") = 5, in 1..=5, label "replicas a write waits for (W)", when ("store", "quorums");
         /// The number of replicas that must answer a read.
-        "r" read_quorum: Count("replicas") = 4, in 1..=5, label "a read waits for (R)", when ("store", "quorums");
+        "r" read_quorum: Count("replicas") = 4, in 1..=5, label "replicas a read waits for (R)", when ("store", "quorums");
         /// The measure on the horizontal axis.
         "x" x: Choice(Axis) = Axis::Read, label "horizontal axis", unless QUORUMS;
         /// The measure on the vertical axis.

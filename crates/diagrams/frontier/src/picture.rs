@@ -32,6 +32,7 @@ pub const PANES: &[Pane] = &[
     STAGE,
     Pane {
         default_when: Some(QUORUMS),
+        controls: &["w", "r", "loss"],
         ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 290.0)).about(tr!(
             const "The times of reads and writes have three zones: impossible, the frontier, and \
                    trivial."

@@ -14,7 +14,6 @@ mod narration;
 mod row;
 mod story;
 
-pub use chart::{OWN_DESIGN, POINTS};
 pub use finding::QuorumOutcome;
 pub use grid::GridCache;
 pub use narration::narrate;
@@ -116,7 +115,10 @@ pub fn draw(context: &DrawContext<'_, Frontier>, grid: &Grid, scene: &mut Scene)
     }
     scene.draw_panes(&mut |pane, scene| {
         let area = pane.area;
-        if pane.id == CHART.id {
+        // In a small summary, the key to an author's points takes the room of the row.
+        if pane.id == CHART.id
+            || (pane.id != STAGE.id && chart::has_key(scene) && !scene.is_roomy())
+        {
             draw_chart(area, scene);
         } else if pane.id == STAGE.id {
             let height = area.h.min(STAGE_HEIGHT_MAX).min(area.w * 0.42);

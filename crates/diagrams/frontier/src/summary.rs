@@ -3,53 +3,19 @@
 
 use super::designs::{Designs, Scope};
 use super::diagram::latency_bound_ms;
-use super::draw::{FRONTIER_LINE, IMPOSSIBLE, NOISY_FRONTIER_LINE, UNBEATEN, USER};
+use super::draw::{BEHIND, FRONTIER_LINE, IMPOSSIBLE, NOISY_FRONTIER_LINE, UNBEATEN, USER};
+use super::draw::{staircase, user_name};
+use super::labels::{self, FRONTIER, GAP, IMPOSSIBLE_RULE, IMPOSSIBLE_ZONE, OWN_DESIGN, TRIVIAL};
 use super::measurement::Measurement;
 use super::params::{Axis, Params};
-use super::quorums::{OWN_DESIGN, POINTS};
 use super::scale;
 use super::target::FrontierTarget;
 use diagram_kit::parts::text::attributes;
 use diagram_kit::plot::Plot;
-use diagram_kit::summary::{
-    self, draw_callout, draw_label, find_room, mark_this_run, this_run_size,
-};
-use figure::panes::Label;
+use diagram_kit::summary::{self, draw_callout, draw_label};
 use i18n::tr;
-use scene::layout::Span::{Fixed, Share};
 use scene::{Color, Hit, Point, Rect, Scene, Shape, Style};
 use store_kit::cluster::draw_faults;
-
-pub const IMPOSSIBLE_ZONE: Label =
-    Label { id: "impossible", text: tr!(const "Impossible if linearizable") };
-pub const GAP: Label = Label { id: "gap", text: tr!(const "No design found") };
-pub const FRONTIER: Label = Label { id: "frontier", text: tr!(const "Frontier") };
-pub const TRIVIAL: Label = Label { id: "trivial", text: tr!(const "Trivial") };
-const SYSTEMS: Label =
-    Label { id: "systems", text: tr!(const "Real systems and their limits (not plotted)") };
-const LIMITS: [Label; 3] = [
-    Label { id: "cap-system", text: tr!(const "Spanner: CAP") },
-    Label { id: "pacelc-system", text: tr!(const "CockroachDB: PACELC") },
-    Label { id: "quorum-system", text: tr!(const "Flexible Paxos: quorums") },
-];
-
-/// The labels that an author can rename.
-pub const LABELS: &[Label] = &[
-    IMPOSSIBLE_ZONE,
-    GAP,
-    FRONTIER,
-    TRIVIAL,
-    OWN_DESIGN,
-    POINTS[0],
-    POINTS[1],
-    POINTS[2],
-    POINTS[3],
-    POINTS[4],
-    SYSTEMS,
-    LIMITS[0],
-    LIMITS[1],
-    LIMITS[2],
-];
 
 const AXES: [Axis; 2] = [Axis::Read, Axis::Write];
 /// The width that a label needs between the vertical axis and the frontier.
@@ -63,11 +29,16 @@ pub fn draw(params: &Params, designs: &Designs, scene: &mut Scene) {
     let (area, text) = (summary::area(scene), scene.typography());
     let settings = &params.values;
     let area = draw_faults(settings.network.loss, settings.faults.crashes > 0, area, scene);
-    let list_height = 3.0 * text.label.font.line_height() + 2.0;
-    let [chart, list] = area.rows([Share(1.0), Fixed(list_height)], 0.0);
-    draw_systems(list, scene);
-    let frontier = designs.frontier(AXES, Scope::Linearizable);
-    let own = designs.user_design().filter(|it| it.is_plottable(AXES));
+    let own = designs.user_design().filter(|_| scene.marks_choice);
+    let (mut chart, mut frontier) = (area, designs.frontier(AXES, Scope::Linearizable));
+    if own.is_some_and(|it| AXES.iter().any(|axis| it.is_lower_bound(*axis))) {
+        let (line, rest) = area.split_top(text.label.font.line_height());
+        draw_label(scene, line, (&labels::NO_ANSWER, &[]), text.label.bold().color(Color::Blue));
+        chart = rest;
+    }
+    let is_measured = |design: &&Measurement| AXES.iter().all(|it| design.exact(*it).is_some());
+    let own = own.filter(is_measured);
+    frontier.retain(is_measured);
     let ends = AXES.map(|axis| {
         let values = frontier.iter().copied().chain(own).map(|it| it.value(axis));
         // The axes grow in doublings, so that a slider moves the marks.
@@ -76,23 +47,15 @@ pub fn draw(params: &Params, designs: &Designs, scene: &mut Scene) {
             * libm::exp2(libm::ceil(libm::log2(1.08 * values.fold(0.0, f64::max) / usual)).max(0.0))
     });
     let plot = Plot::compact(chart);
-    let [x, y] = AXES.map(|it| tr!("{measure} ({unit})", measure = it.heading(), unit = it.unit()));
+    let [x, y] = [0, 1].map(|it| {
+        let title = tr!("{measure} ({unit})", measure = AXES[it].heading(), unit = AXES[it].unit());
+        labels::AXIS_TITLES[it].renamed(scene).map_or(title, str::to_owned)
+    });
     plot.draw_axes(scene, &x, &y);
     plot.draw_ticks(scene, true, ends[0]);
     plot.draw_ticks(scene, false, ends[1]);
     let is_noisy = settings.has_random_faults();
     Zones { plot, ends, is_noisy, scene }.draw(latency_bound_ms(params), &frontier, own);
-}
-
-/// Lists the real systems. They have no place in the chart, where they would look measured.
-fn draw_systems(area: Rect, scene: &mut Scene) {
-    let (text, area) = (scene.typography(), area.centered(area.w.min(520.0), area.h));
-    let (heading, grid) = area.split_top(area.h / 3.0);
-    draw_label(scene, heading, (&SYSTEMS, &[tr!("Real systems")]), text.label.bold());
-    for (index, label) in LIMITS.iter().enumerate() {
-        let cell = grid.row(index / 2, 2, 0.0).column(index % 2, 2, 4.0);
-        draw_label(scene, cell, (label, &[]), text.label);
-    }
 }
 
 /// The chart while it is being drawn.
@@ -119,37 +82,24 @@ impl Zones<'_> {
         let triangle = [[0.0; 2], [bound, 0.0], [0.0, bound]].map(|it| self.point(it));
         self.scene.path().polyline(triangle).close().draw(IMPOSSIBLE);
         self.plot.draw_line(self.scene, &triangle[1..], Style::stroke(Color::Red, 2.0));
-        let (mut line, mut y) = (Vec::new(), rect.y);
-        for at in frontier.iter().map(|design| self.position(design)) {
-            line.extend([Point::new(at.x, y), at]);
-            y = at.y;
-        }
+        let points = Vec::from_iter(frontier.iter().map(|design| self.position(design)));
+        let line = staircase(self.scene, rect, &points, Some(BEHIND));
         if !line.is_empty() {
-            line.push(Point::new(rect.right(), y));
-            let outline = self.scene.path().polyline(line.iter().copied());
-            outline
-                .line_to(self.plot.point(1.0, 1.0))
-                .close()
-                .draw(Style::fill(Color::Green).alpha(40));
             let style = if self.is_noisy { NOISY_FRONTIER_LINE } else { FRONTIER_LINE };
             self.plot.draw_line(self.scene, &line, style);
         }
-        for design in frontier {
-            self.scene.circle(self.position(design), 4.5, UNBEATEN);
-        }
+        points.iter().for_each(|at| self.scene.circle(*at, 4.5, UNBEATEN));
         if let Some(design) = own {
             self.mark_own(design);
         }
-        let (name, rule) = (
-            IMPOSSIBLE_ZONE.shown(self.scene),
-            tr!("read + write under {bound} ms", bound = bound as u64),
-        );
+        let usual = tr!("read + write under {bound} ms", bound = bound as u64);
+        let rule = IMPOSSIBLE_RULE.renamed(self.scene).map_or(usual, str::to_owned);
+        let name = IMPOSSIBLE_ZONE.shown(self.scene);
         let texts = [(&*name, text.label.bold().color(Color::Red)), (&*rule, text.label)];
         // The label stands on the horizontal axis, to the right of the triangle.
         let anchors = [triangle[1].offset(-6.0, -22.0), triangle[2]];
         draw_callout(self.scene, &mut self.plot, &texts, &anchors, RIGHT);
-        if let [top, first, ..] = line[..] {
-            let end = Point::new(rect.right(), y);
+        if let [top, first, .., end] = line[..] {
             self.name_gap(top.x, end);
             self.name_zones([top, first], end, frontier[0]);
         }
@@ -161,15 +111,14 @@ impl Zones<'_> {
             let value = value.describe(|it| format!("{it} {}", axis.unit()));
             tr!("{label}: {value}", label = axis.label())
         });
-        let (at, label) = (self.position(design), attributes(&[tr!("this run"), &read, &write]));
+        let name = OWN_DESIGN.renamed(self.scene).unwrap_or(user_name(self.scene)).to_owned();
+        let (at, label) = (self.position(design), attributes(&[&name, &read, &write]));
         self.scene.mark(at, Shape::Diamond, 8.0, USER);
         let rect = Rect::around(at, 8.0, 8.0);
         self.scene.add_hit(Hit::pointer_only(FrontierTarget::UserDesign, label, rect));
         self.plot.occupied.push(rect);
-        let size = this_run_size(self.scene);
-        if let Some(room) = find_room(self.scene, &mut self.plot, size, &[at], RIGHT) {
-            mark_this_run(self.scene, room.center());
-        }
+        let style = self.scene.typography().label.bold().color(Color::Blue);
+        draw_callout(self.scene, &mut self.plot, &[(&name, style)], &[at], RIGHT);
     }
 
     /// Names the zone without designs, to the left of the frontier or else below its `end`.

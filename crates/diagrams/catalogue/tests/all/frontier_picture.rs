@@ -90,10 +90,11 @@ fn the_chart_is_legible_with_many_replicas_with_faults_and_without_coordinates()
 fn the_summary_names_its_bound_and_moves_the_design_with_the_latency() {
     let mut figure = start();
     figure.set_panes("summary").expect("a summary");
+    figure.set_controls(&["scale"]);
     let mut draw_at = |scale| {
         figure.adjust("scale", scale);
         finish(&mut figure);
-        (picture(&mut figure, "designs"), position(&draw(&mut figure, 0, SIZES[0]), "this run"))
+        (picture(&mut figure, "designs"), position(&draw(&mut figure, 0, SIZES[0]), "Your design"))
     };
     let [(texts, usual), (_, slower)] = ["100%", "60%"].map(&mut draw_at);
     assert!(texts.contains("read + write under 35 ms") && texts.contains("Trivial"), "{texts}");

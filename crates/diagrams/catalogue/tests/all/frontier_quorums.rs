@@ -110,8 +110,8 @@ fn each_box_grows_until_its_request_ends() {
 fn faults_slow_only_the_readers_design() {
     let table = typed("").text_alternative();
     for (query, note) in [
-        ("loss=5%", "With message loss"),
-        ("loss=30%", "With message loss"),
+        ("loss=5%", "message loss: write"),
+        ("loss=30%", "message loss: write"),
         ("crash=10", "With crashes"),
         ("crash=120", "With crashes"),
     ] {
@@ -119,7 +119,7 @@ fn faults_slow_only_the_readers_design() {
         assert_eq!(figure.report().headline.title, "Faults slowed a request", "{query}");
         assert_eq!(figure.text_alternative(), table, "{query}");
         let texts = texts(&picture(&mut figure));
-        assert!(texts.iter().any(|it| it.starts_with(note)), "{query}: {texts:?}");
+        assert!(texts.iter().any(|it| it.contains(note)), "{query}: {texts:?}");
     }
 }
 

@@ -5,36 +5,25 @@
 
 use super::grid::{Design, Grid, Rank};
 use super::row::{READ, WRITE};
-use super::story::{self, START, Sizes, Story};
-use crate::draw::{DOMINATED, FRONTIER_LINE, IMPOSSIBLE, PREVIOUS, UNBEATEN, USER, user_name};
+use super::story::{self, Sizes, Story};
+use crate::draw::{BEHIND, DOMINATED, FRONTIER_LINE, IMPOSSIBLE, PREVIOUS, UNBEATEN, USER};
+use crate::draw::{staircase, user_name};
+use crate::labels::{AXIS_TITLES, FASTER, FRONTIER, GAP, IMPOSSIBLE_RULE, IMPOSSIBLE_ZONE};
+use crate::labels::{NO_ANSWER, OWN_DESIGN, POINTS, TRIVIAL};
 use crate::params::Params;
-use crate::summary::{FRONTIER, GAP, IMPOSSIBLE_ZONE, TRIVIAL};
 use crate::target::FrontierTarget;
 use diagram_kit::plot::Plot;
 use diagram_kit::summary::{draw_callout, draw_label, draw_wordings};
-use figure::panes::Label;
+use figure::Measurement;
 use i18n::tr;
-use machine::Time;
+use machine::{Ratio, Time};
 use scene::chart::Axis;
 use scene::layout::LabelRequest;
 use scene::metrics::text_width;
 use scene::number::duration;
 use scene::{Anchor, Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
-use sim::LossReason;
 use store_kit::cluster::ClusterReport;
 use store_kit::geography::UNSCALED;
-
-/// The label of the diamond.
-pub const OWN_DESIGN: Label = Label { id: "design", text: tr!(const "Your design") };
-/// The labels of the frontier's points, from the left. The inner three appear only if an author
-/// names them.
-pub const POINTS: [Label; 5] = [
-    Label { id: "read-one", text: tr!(const "read one, write all") },
-    Label { id: "read-two", text: tr!(const "read two, write four") },
-    Label { id: "read-three", text: tr!(const "read three, write three") },
-    Label { id: "read-four", text: tr!(const "read four, write two") },
-    Label { id: "read-all", text: tr!(const "read all, write one") },
-];
 
 /// The style of a design whose quorums do not overlap.
 pub const DISJOINT: Style = Style::fill(Color::Surface).outlined(Color::Gray, 1.25);
@@ -66,6 +55,30 @@ struct Chart<'a> {
     scene: &'a mut Scene,
 }
 
+/// Returns true if an author has named an inner point. These are so close that all five get numbers.
+pub fn has_key(scene: &Scene) -> bool {
+    POINTS[1..4].iter().any(|it| it.renamed(scene).is_some_and(|text| !text.is_empty()))
+}
+
+fn draw_number(scene: &mut Scene, at: Point, number: usize) {
+    scene.circle(at, 7.5, UNBEATEN);
+    scene.text_middle(at, number.to_string(), TextStyle::new(13.0).bold().middle());
+}
+
+/// Draws the key to the frontier's points at the bottom of `area`, and returns the rest.
+fn draw_key(area: Rect, columns: usize, scene: &mut Scene) -> Rect {
+    let (rows, style) = (POINTS.len().div_ceil(columns), TextStyle::new(13.0));
+    let (rest, key) = area.split_top(area.h - 18.0 * rows as f32);
+    for (index, label) in POINTS.iter().enumerate() {
+        let cell = key.row(index / columns, rows, 0.0).column(index % columns, columns, 2.0);
+        let (number, name) = cell.split_left(20.0);
+        if draw_label(scene, name, (label, &[]), style).w > 0.0 {
+            draw_number(scene, number.center().offset(-1.0, 0.0), index + 1);
+        }
+    }
+    rest
+}
+
 /// Draws the chart into `area`, with the user's design as far as `report` has measured it.
 pub fn draw(
     params: &Params,
@@ -75,6 +88,7 @@ pub fn draw(
     scene: &mut Scene,
 ) {
     let is_small = area.w < SMALL_WIDTH;
+    let area = if has_key(scene) { draw_key(area, 3 - usize::from(is_small), scene) } else { area };
     let left = if is_small { 34.0 } else { 42.0 };
     let plot = Plot::over(Rect::new(area.x + left, area.y + 22.0, area.w - left, area.h - 46.0));
     // The axes grow a little less than the latencies, so that the slider visibly moves the designs.
@@ -96,11 +110,8 @@ pub fn draw(
     chart.draw_axes();
     chart.name_regions();
     chart.draw_designs();
-    // The names of the two ends keep their places when the diamond moves.
-    chart.name_points(true);
-    chart.draw_own(&own, report);
-    chart.plot.avoid_texts(chart.scene);
-    chart.name_points(false);
+    chart.name_ends();
+    chart.draw_own(&own, params, report);
 }
 
 impl Chart<'_> {
@@ -133,15 +144,9 @@ impl Chart<'_> {
         let corner = self.corner();
         self.scene.path().polyline(corner).close().draw(IMPOSSIBLE);
         self.plot.draw_line(self.scene, &corner[1..], Style::stroke(Color::Red, 1.5));
-        let (rect, mut steps) = (self.plot.rect, Vec::<Point>::new());
-        for at in self.grid.frontier().map(|it| self.position(it)) {
-            steps.extend([Point::new(at.x, steps.last().map_or(rect.y, |it| it.y)), at]);
-        }
-        let Some(last) = steps.last() else { return };
-        let far_side = [last.y, rect.y].map(|y| Point::new(rect.right(), y));
-        let outline = self.scene.path().polyline(steps.iter().copied().chain(far_side));
-        outline.close().draw(Style::fill(Color::Green).alpha(36));
-        self.plot.draw_line(self.scene, &steps[1..], FRONTIER_LINE);
+        let points = Vec::from_iter(self.grid.frontier().map(|it| self.position(it)));
+        let steps = staircase(self.scene, self.plot.rect, &points, Some(BEHIND));
+        self.plot.draw_line(self.scene, &steps[1..steps.len() - 1], FRONTIER_LINE);
     }
 
     /// Draws the axes. The title of the horizontal axis shares its line with the ticks.
@@ -149,11 +154,16 @@ impl Chart<'_> {
         let (rect, style) = (self.plot.rect, self.note.anchor(Anchor::Start));
         let corners = [(0.0, 1.0), (0.0, 0.0), (1.0, 0.0)].map(|(x, y)| self.plot.point(x, y));
         self.scene.path().polyline(corners).draw(AXIS);
-        let title = self.scene.fit_text(self.header, &[tr!("Write (ms)")], style);
+        let title = draw_label(
+            self.scene,
+            self.header.split_left(self.header.w / 2.0).0,
+            (&AXIS_TITLES[1], &[]),
+            style,
+        );
         self.header = self.header.split_left(title.w + 8.0).1;
-        let title = tr!("Read (ms)");
-        self.scene.text(corners[2].offset(0.0, 20.0), title, style.end());
-        let title_x = rect.right() - text_width(title, style.font);
+        let room = Rect::new(rect.center().x, rect.bottom() + 6.0, rect.w / 2.0, 18.0);
+        let title_x =
+            rect.right() - draw_label(self.scene, room, (&AXIS_TITLES[0], &[]), style.end()).w;
         for (is_x, end) in [(true, self.ends[0]), (false, self.ends[1])] {
             let axis = Axis::window("", (0.0, end * self.longest.as_ms_f64()), 5);
             for tick in axis.ticks() {
@@ -181,14 +191,16 @@ impl Chart<'_> {
         draw_wordings(self.scene, room, (&GAP, &wordings), self.note);
         let room = self.room((0.12, 0.58), (0.66, 0.86));
         draw_label(self.scene, room, (&FRONTIER, &[]), self.heading);
-        let (room, note) = (self.room((0.84, 2.0), (0.48, 0.86)), tr!("a faster design exists"));
+        let (room, note) = (self.room((0.84, 2.0), (0.48, 0.86)), FASTER.shown(self.scene));
         let (room, title) = (room.inset(2.0, 0.0), self.heading.font.line_height());
-        let height = title + self.note.font.wrapped_height(note, room.w);
-        let has_note = height <= room.h && TRIVIAL.renamed(self.scene).is_none();
-        let (top, rest) = room.centered(room.w, height).split_top(title);
+        let height = title + self.note.font.wrapped_height(&note, room.w);
+        let has_note =
+            !note.is_empty() && (height <= room.h || FASTER.renamed(self.scene).is_some());
+        let (top, rest) =
+            room.centered(room.w, height.min(room.h).max(2.0 * title)).split_top(title);
         draw_label(self.scene, if has_note { top } else { room }, (&TRIVIAL, &[]), self.heading);
         if has_note {
-            self.scene.fit_text(rest, &[note], self.note);
+            draw_label(self.scene, rest, (&FASTER, &[]), self.note);
         }
         self.plot.avoid_texts(self.scene);
     }
@@ -212,15 +224,12 @@ impl Chart<'_> {
         };
         let is_renamed = IMPOSSIBLE_ZONE.renamed(self.scene).is_some();
         let mut line = Rect::new(origin.x + 7.0, origin.y - lift, width * 0.8, 0.0);
-        for text in
-            rules.iter().find(fits).filter(|_| !is_renamed).map_or("", |it| it).lines().rev()
-        {
+        let rule = IMPOSSIBLE_RULE.renamed(self.scene).map(str::to_owned);
+        let rule = rule.or_else(|| rules.iter().find(fits).cloned()).unwrap_or_default();
+        for text in rule.lines().rev() {
             line.y -= note.font.line_height();
-            self.scene.fit_text(
-                Rect { w: width, h: note.font.line_height(), ..line },
-                &[text],
-                note,
-            );
+            let room = Rect { w: width, h: note.font.line_height(), ..line };
+            self.scene.fit_text(room, &[text], note);
         }
         let (free, one_line) = (line.y - self.gap_room().bottom(), heading.font.line_height());
         let h = if is_renamed && free >= 2.0 * one_line { 2.0 * one_line } else { one_line };
@@ -258,22 +267,24 @@ impl Chart<'_> {
                 Rank::Behind(_) => (dot, DOMINATED, "design"),
                 Rank::Frontier => (point, UNBEATEN, "unbeaten"),
             };
-            self.scene.circle(at, radius, style);
+            match design.rank == Rank::Frontier && has_key(self.scene) {
+                true => draw_number(self.scene, at, design.sizes.read.into()),
+                false => self.scene.circle(at, radius, style),
+            }
             self.plot.occupied.push(Rect::around(at, radius, radius));
             let hit = Hit::new(target, design.description(), self.cell(at)).symbol(symbol);
             self.scene.add_hit(Hit { focusable: design.rank == Rank::Frontier, ..hit });
         }
     }
 
-    /// Names the two ends of the frontier, or else its inner points.
-    fn name_points(&mut self, are_ends: bool) {
-        let style = self.note.color(Color::Ink);
-        for (index, (design, label)) in self.grid.frontier().zip(&POINTS).enumerate() {
-            let is_end = index == 0 || index == POINTS.len() - 1;
-            let is_shown = label.renamed(self.scene).is_some() || (is_end && !self.is_small);
-            if is_shown && is_end == are_ends {
-                let (name, at) = (label.shown(self.scene), self.position(design));
-                let toward = if index == 0 { UP_RIGHT } else { RIGHT };
+    /// Names the two ends of the frontier, unless its points have a key.
+    fn name_ends(&mut self) {
+        let points = Vec::from_iter(self.grid.frontier().map(|it| self.position(it)));
+        for (index, toward) in [(0, UP_RIGHT), (POINTS.len() - 1, RIGHT)] {
+            let (label, style) = (POINTS[index], self.note.color(Color::Ink));
+            let is_shown = label.renamed(self.scene).map_or(!self.is_small, |it| !it.is_empty());
+            if is_shown && !has_key(self.scene) {
+                let (name, at) = (label.shown(self.scene), points[index]);
                 draw_callout(self.scene, &mut self.plot, &[(&name, style)], &[at], toward);
             }
         }
@@ -295,16 +306,17 @@ impl Chart<'_> {
     }
 
     /// Draws the diamond, which is hollow unless the run has measured its place. While the story
-    /// runs, a line grows upwards with the write, and then to the right with the read.
-    fn draw_own(&mut self, design: &Design, report: &ClusterReport<'_>) {
+    /// runs, a line grows upwards with the write, and then to the right with the read. A failed
+    /// request has no place.
+    fn draw_own(&mut self, design: &Design, params: &Params, report: &ClusterReport<'_>) {
         let (story, now, at) = (Story::of(report), report.now, self.position(design));
         let requests = [story.read, story.write];
         let [read, write] = requests.map(|it| it.map_or_default(|it| story::waited(it, now)));
-        let (reached, mut note) = (self.point(read, write), Vec::new());
+        let (reached, text) = (self.point(read, write), self.note.bold().color(Color::Blue).end());
         let is_measured = story::latency(story.read, now).is_some();
         let is_usual = is_measured && (read, write) == (design.read, design.write);
         if requests.iter().flatten().any(|it| it.ended_by(now).is_some() && !it.answered_by(now)) {
-            note.push(tr!("A request got no answer").to_owned());
+            return self.name_faults(params, &NO_ANSWER.shown(self.scene));
         } else if !is_measured {
             let (origin, bend) = (self.at(0.0, 0.0), self.point(Time::ZERO, write));
             self.scene.line(origin, bend, Style { width: 3.5, ..WRITE });
@@ -312,7 +324,6 @@ impl Chart<'_> {
         } else if !is_usual {
             // The measured point may be beyond the axes, so only an arrow leads towards it.
             self.draw_arrow((at, reached), Point::default(), ARROW.dashed());
-            note = fault_note(report, write, read);
         } else if let Rank::Behind(better) = design.rank {
             let target = self.position(&self.grid.design(better));
             // An arrow along the staircase bends into the green region.
@@ -331,15 +342,31 @@ impl Chart<'_> {
         let label = tr!("{label}: {value}", label = name, value = design.description());
         let hit = Hit::new(FrontierTarget::UserDesign, label, self.cell(at));
         self.scene.add_hit(hit.symbol("yours"));
-        let text = self.note.bold().color(Color::Blue).end();
-        let is_named = self.name_mark(at, size + 4.0, &name, text);
-        if !note.is_empty() {
-            let wordings: Vec<_> = note.iter().map(String::as_str).collect();
-            self.scene.fit_text(self.header, &wordings, text);
+        let is_named = name.is_empty() || self.name_mark(at, size + 4.0, &name, text);
+        let [write, read] = [write, read].map(|it| duration(it.as_us()));
+        let result = if is_measured { tr!("write {write}, read {read}") } else { String::new() };
+        if params.values.has_random_faults() || is_measured && !is_usual {
+            self.name_faults(params, &result);
         } else if !is_named {
             let key = self.scene.fit_text(self.header.split_left(22.0).1, &[&name], text);
             self.scene.mark(Point::new(key.x - 12.0, key.center().y), Shape::Diamond, 7.0, style);
         }
+    }
+
+    /// Writes the run's faults and its result above the plot.
+    fn name_faults(&mut self, params: &Params, result: &str) {
+        let loss = Measurement::share(params.values.network.loss.as_f64());
+        let faults = match (params.values.network.loss > Ratio::ZERO, params.values.faults.crashes)
+        {
+            (true, 0) => [tr!("With {loss} message loss"), tr!("{loss} loss")],
+            (true, _) => [tr!("With {loss} loss and crashes"), tr!("Loss, crashes").into()],
+            (false, 0) => [tr!("With faults"), tr!("Faults")].map(str::to_owned),
+            (false, _) => [tr!("With crashes"), tr!("Crashes")].map(str::to_owned),
+        };
+        let [long, short] = faults.map(|label| {
+            if result.is_empty() { label } else { tr!("{label}: {value}", value = result) }
+        });
+        self.scene.fit_text(self.header, &[&long, &short], self.note.color(Color::Blue).end());
     }
 
     /// Writes a name directly beside a mark, and returns true if it has room there.
@@ -350,20 +377,4 @@ impl Chart<'_> {
         let room = room.filter(|it| it.distance(at) < 1.6 * gap);
         room.inspect(|room| self.scene.text_middle(room.center(), name, style.middle())).is_some()
     }
-}
-
-/// Returns the wordings of the latencies that faults have changed, with the kind of those faults.
-fn fault_note(report: &ClusterReport<'_>, write: Time, read: Time) -> Vec<String> {
-    let [write, read] = [write, read].map(|it| duration(it.as_us()));
-    let losses = report.record.messages.ended_during(START, report.now).filter_map(|it| it.loss);
-    let general = tr!("With faults: write {write}, read {read}");
-    let specific = match [LossReason::Random, LossReason::Down]
-        .map(|it| losses.clone().any(|loss| loss == it))
-    {
-        [true, true] => tr!("With message loss and crashes: write {write}, read {read}"),
-        [true, false] => tr!("With message loss: write {write}, read {read}"),
-        [false, true] => tr!("With crashes: write {write}, read {read}"),
-        [false, false] => String::new(),
-    };
-    vec![specific, general]
 }

@@ -213,7 +213,11 @@ impl QuorumOutcome {
                 tr!("This read saw the write by chance."),
                 tr!("Without faults, the quorums of this design do not overlap."),
             ),
-            (Finding::Behind(_), _) if shared > 1 => {
+            (Finding::Behind(_), _) if shared == 2 => sentences(
+                tr!("Only the yellow dots are on the frontier, and not the corners between them."),
+                &sentence,
+            ),
+            (Finding::Behind(_), _) if shared > 2 => {
                 let overlap = tr!(
                     "The write and the read share {shared} replicas, but one is enough to see the \
                      write."
