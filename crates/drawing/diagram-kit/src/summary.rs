@@ -39,7 +39,7 @@ pub fn draw_arrow(scene: &mut Scene, tail: Point, tip: Point) {
 
 /// Finds room of this size in a chart, near the first of `anchors` that has any, and preferably in
 /// the direction `toward`. A line leads from the anchor to distant room.
-pub fn find_room(
+fn find_room(
     scene: &mut Scene,
     plot: &mut Plot,
     (width, height): (f32, f32),
@@ -59,7 +59,7 @@ pub fn find_room(
     Some(room)
 }
 
-/// Draws texts below each other in a chart, in the room that [`find_room`] finds. They wrap if the
+/// Draws texts below each other in a chart, near the first of `anchors` that has room. They wrap if the
 /// chart has no room for whole lines.
 pub fn draw_callout(
     scene: &mut Scene,
@@ -179,36 +179,4 @@ pub fn draw_name_and_note(scene: &mut Scene, room: Rect, name: &Label, note: &La
     let (top, bottom) = room.split_top(room.h * name_height / total.max(1.0));
     draw_label(scene, top, (name, &[]), text.heading);
     draw_label(scene, bottom, (note, &[]), text.label);
-}
-
-/// Returns the width and the height of the mark that [`mark_this_run`] draws.
-#[must_use]
-pub fn this_run_size(scene: &Scene) -> (f32, f32) {
-    let font = scene.typography().label.font;
-    (text_width(&Label::THIS_RUN.shown(scene), font) + 16.0, font.size + 7.0)
-}
-
-/// Draws the neutral mark "this run" around `center`, and returns its rectangle. A summary shows the
-/// run's place only in this way, because a thick border or a red line would read as a verdict.
-pub fn mark_this_run(scene: &mut Scene, center: Point) -> Rect {
-    let (width, height) = this_run_size(scene);
-    let rect = Rect::around(center, width / 2.0, height / 2.0);
-    if Label::THIS_RUN.is_hidden(scene) {
-        return rect;
-    }
-    scene.rect(rect, 3.0, Style::fill(Color::Line));
-    scene.text_middle(center, Label::THIS_RUN.shown(scene), scene.typography().label);
-    rect
-}
-
-/// Draws the mark "this run" and then the first of `wordings` that fits, in the middle of one line.
-pub fn describe_this_run(scene: &mut Scene, line: Rect, wordings: &[&str]) {
-    if Label::THIS_RUN.is_hidden(scene) {
-        return;
-    }
-    let (style, mark_width) = (scene.typography().label.bold(), this_run_size(scene).0);
-    let width = wordings.first().map_or(0.0, |text| text_width(text, style.font));
-    let (mark, rest) = line.centered(mark_width + width + 10.0, line.h).split_left(mark_width);
-    mark_this_run(scene, mark.center());
-    scene.fit_text(rest.split_left(8.0).1, wordings, style.anchor(scene::Anchor::Start));
 }

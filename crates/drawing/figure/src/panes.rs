@@ -135,9 +135,6 @@ pub struct Label {
 }
 
 impl Label {
-    /// The mark of the link's run, which every diagram accepts.
-    pub const THIS_RUN: Self = Self { id: "this-run", text: tr!(const "this run") };
-
     /// Returns the author's text for the label, if there is one.
     #[must_use]
     pub fn renamed<'a>(&self, scene: &'a Scene) -> Option<&'a str> {

@@ -5,7 +5,7 @@ use super::pane_choice::PaneState;
 use crate::curves::draw_chart;
 use crate::highlight::highlight;
 use crate::knowledge::Incomparable;
-use crate::panes::{Label, SUMMARY};
+use crate::panes::SUMMARY;
 use crate::sketch::{CLIENTS_MAX, Drawing, LATENCY_KEYS, Medium, NODES_MAX, Sheet, Sketch};
 use crate::target::FocusTarget;
 use crate::{Frame, Narration, RunTarget};
@@ -40,8 +40,7 @@ impl Figure {
 
     /// Draws the summary without its minor labels, and leaves the figure as it was.
     pub fn draw_thumbnail(&mut self, frame: Frame, into: &mut Scene) {
-        let hidden = self.entry.minor_labels.iter().copied().chain([Label::THIS_RUN.id]);
-        let bare = self.names.clone().hiding(hidden);
+        let bare = self.names.clone().hiding(self.entry.minor_labels.iter().copied());
         let names = std::mem::replace(&mut self.names, bare);
         let pane_state = std::mem::replace(&mut self.pane_state, PaneState::new(vec![SUMMARY]));
         into.print = true;
