@@ -154,3 +154,43 @@ fn the_tabs_the_picture_and_the_caption_share_one_margin() {
         assert_eq!(reader.run(margins, &[]), 1, "at {} pixels", screen.width);
     }
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_figure_in_which_nothing_travels_has_no_playback_unless_it_is_a_page() {
+    let is_ready = "figure.figure?.stage.width && !figure.figure.working";
+    let has_playback = "shown('.bar .play, .bar input[type=range]').length > 0";
+    for attributes in ["transport=full autoplay", "bare repeat transport=full"] {
+        let open = |panes: &str| {
+            let element = format!("src='quorums?panes={panes}' params=r {attributes}");
+            open_in_column(
+                Screen::DESKTOP,
+                &format!("<bivalent-figure {element}></bivalent-figure>"),
+            )
+        };
+        wait_until_true(&open("stage,summary"), &format!("{is_ready} && {has_playback}"));
+        let browser = open("summary");
+        let rests = format!("{is_ready} && figure.figure.moment > 0 && !figure.figure.playing");
+        wait_until_true(&browser, &format!("{rests} && !({has_playback})"));
+        eval_on_figure(&browser, "await figure.play()");
+        assert_eq!(eval_on_figure(&browser, "figure.figure.playing"), false);
+    }
+    let reader = Reader::on_desktop("quorums/?tab=summary");
+    reader.wait_for_targets();
+    assert_eq!(reader.count(".bar:not([hidden]) .play"), 1);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_console_reports_a_cut_label_a_retired_label_and_a_doubtful_control() {
+    let body = "<bivalent-figure bare src='modes?panes=summary' params=seed></bivalent-figure>";
+    let browser = open_in_column(Screen::DESKTOP, body);
+    wait_until_true(&browser, "figure.figure?.stage.width && !figure.figure.working");
+    let rename = "(window.hints = '', console.warn = text => window.hints += text, \
+        figure.setAttribute('names', `this-run:ours,normal:${'W'.repeat(200)}`))";
+    eval_on_figure(&browser, rename);
+    for hint in ["is 350 pixels wide", "no longer has the label this-run", "seed may not change"] {
+        wait_until_true(&browser, &format!("window.hints.includes('{hint}')"));
+    }
+    wait_until_true(&browser, "!shown('.notice').length");
+}
