@@ -65,6 +65,7 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     panes: draw::PANES,
     labels: draw::LABELS,
+    minor_labels: &["round-trip"],
     retired: &[Retired::pane("tcp", "tcp"), Retired::pane("quic", "stage")],
     offers: OFFERS,
     charts: CHARTS,

@@ -71,8 +71,8 @@ params! {
         "burst" burst: Count("packets") = 1, in 1..=20, label "burst length", group "Network", idle &[("loss", "0%")];
         /// The time until a lost packet is retransmitted, as a multiple of the time between two
         /// packets. It is the round-trip time plus half a packet interval.
-        "d" resend_after: Count("packets per round trip") = 12, in 1..=60,
-            label "latency", when ("mode", "ideal");
+        "d" resend_after: Count("packets") = 12, in 1..=60,
+            label "latency in packets per round trip", when ("mode", "ideal");
         /// The round-trip time, without queueing.
         "rtt" rtt: Duration = ms(200), in ms(4)..=secs(1), log,
             label "latency", when ("mode", "window");

@@ -8,8 +8,9 @@ use params::Spec;
 use std::collections::BTreeMap;
 
 /// Each name, with the English label of the parameters that it stands for.
-const NAMES: [(&str, &str); 4] = [
+const NAMES: [(&str, &str); 5] = [
     ("latency", "latency"),
+    ("latency", "latency in packets per round trip"),
     ("loss", "message loss"),
     ("crashes", "node crashes"),
     // The key of this parameter is `loss`, which the name above hides.
@@ -77,7 +78,7 @@ impl Entry {
     }
 
     fn named_sliders(&self, name: &str) -> impl Iterator<Item = &'static Spec> + use<> {
-        let label = NAMES.iter().find(|(known, _)| *known == name).map(|(_, label)| *label);
-        self.specs.iter().filter(move |spec| Some(spec.label) == label)
+        let labels = NAMES.map(|(known, label)| (known == name).then_some(label));
+        self.specs.iter().filter(move |spec| labels.contains(&Some(spec.label)))
     }
 }

@@ -121,7 +121,7 @@ pub const PANES: &[Pane] = &[
     },
     Pane {
         is_default: false,
-        controls: &["k", "d", "loss"],
+        controls: &["k", "d"],
         ..Pane::new(SUMMARY, tr!(const "Summary"), (330.0, 290.0)).about(
             tr!(const "A lost packet stalls every stream over TCP, and only its own over QUIC."),
         )
