@@ -5,10 +5,12 @@
 use super::Picture;
 use super::cards::draw_link;
 use crate::ground_truth::FaultKind;
-use crate::heartbeats::{Logged, is_lost};
+use crate::heartbeats::Logged;
+use crate::params::Params;
 use crate::record::{ProcessEventKind, Record};
 use crate::target::DetectorTarget;
 use crate::{spectrum, text};
+use diagram_kit::parts::label::try_fit;
 use diagram_kit::summary::{
     self, draw_box, draw_faults, draw_label, draw_wordings, outline_choice,
 };
@@ -36,6 +38,7 @@ pub const LABELS: &[Label] = &[
     Label { id: "full", text: tr!(const "Full partition") },
     Label { id: "full-sign", text: tr!(const "timeouts on both sides") },
     KEY,
+    CRASHED,
     TRUSTED,
     WRONG,
     MUTUAL,
@@ -44,6 +47,7 @@ pub const LABELS: &[Label] = &[
 
 const KEY: Label =
     Label { id: "key", text: tr!(const "heartbeat | late | lost | timeout expired") };
+const CRASHED: Label = Label { id: "crashed", text: tr!(const "crashed") };
 const TRUSTED: Label = Label { id: "trusted", text: tr!(const "Neither node is suspected") };
 const WRONG: Label = Label { id: "suspected", text: tr!(const "A live node is suspected") };
 const MUTUAL: Label =
@@ -74,6 +78,8 @@ struct Direction {
     beats: Vec<(Time, Beat)>,
     /// The start and any end of each suspicion.
     suspicions: Vec<(Time, Option<Time>)>,
+    /// The periods in which the sender is down.
+    outages: Vec<(Time, Time)>,
 }
 
 impl Direction {
@@ -81,18 +87,25 @@ impl Direction {
         let (params, (from, to)) = (picture.params, spectrum::window(picture.params));
         let delay_max = params.p99.max(params.p50) + params.heartbeat / 10;
         let fate = |it: &Logged| match it.loss {
-            _ if is_lost(it) => Some(Beat::Lost),
-            None if it.due - it.sent > delay_max => Some(Beat::Late),
-            None => Some(Beat::Punctual),
-            Some(_) => None,
+            Some(_) => Beat::Lost,
+            None if it.due - it.sent > delay_max => Beat::Late,
+            None => Beat::Punctual,
         };
         let beats = record.transits((by, of), Method::Fixed, (Time::ZERO, Time::MAX));
-        let beats = beats.filter_map(|it| Some((it.sent + params.p50, fate(it)?)));
+        let beats = beats.map(|it| (it.sent + params.p50, fate(it)));
+        let beats = beats.filter(|it| (from..to).contains(&it.0)).collect();
         let outputs = record.outputs((by, of), params.method(), to);
         let starts = outputs.iter().enumerate().filter(|(_, (_, suspects))| *suspects);
         let periods = starts.map(|(index, (at, _))| (*at, outputs.get(index + 1).map(|it| it.0)));
         let suspicions = periods.filter(|(_, end)| end.is_none_or(|end| end > from)).collect();
-        Self { by, of, beats: beats.filter(|it| (from..to).contains(&it.0)).collect(), suspicions }
+        let up = record.up_periods(of);
+        let restarts = up.iter().skip(1).map(|it| it.0).chain([to]);
+        let outages = up
+            .iter()
+            .filter_map(|it| it.1)
+            .zip(restarts)
+            .map(|(crash, end)| (crash + params.p50, end + params.p50));
+        Self { by, of, beats, suspicions, outages: outages.collect() }
     }
 
     /// Draws the heartbeats in a row, above a line for each suspicion.
@@ -100,13 +113,26 @@ impl Direction {
         let ((from, to), rect) =
             (spectrum::window(picture.params), row.inset(BEAT_RADIUS + 1.0, 0.0));
         let scale = Lanes { rect, count: 1, from_us: from.as_us(), to_us: to.as_us() };
-        let at = |time: Time| Point::new(scale.x(time.max(from).as_us()), row.center().y - 2.0);
-        let radius = (0.38 * (at(from + picture.params.heartbeat).x - rect.x)).min(BEAT_RADIUS);
+        let interval = picture.params.heartbeat.as_us();
+        // The nodes send at different moments. Each row is shifted, so that their heartbeats align.
+        let phase = self.beats.first().map_or(0, |it| (it.0 - from).as_us() % interval);
+        let at = |time: Time| {
+            let shifted = (time.as_us() + interval / 2).saturating_sub(phase);
+            Point::new(scale.x(shifted.clamp(scale.from_us, scale.to_us)), row.center().y - 2.0)
+        };
+        let radius = (0.38 * (scale.x(scale.from_us + interval) - rect.x)).min(BEAT_RADIUS);
+        for &(start, end) in self.outages.iter().filter(|it| it.0 < to && it.1 > from) {
+            let band = Rect::around(at(start), 0.0, 7.0).union(Rect::around(at(end), 0.0, 7.0));
+            scene.rect(band, 3.0, Style::fill(Color::Gray).alpha(60));
+            let word = CRASHED.shown(scene);
+            try_fit(scene, band.inset(4.0, -2.0), band.center(), &[&word], TEXT.middle());
+        }
         for &(time, beat) in &self.beats {
             draw_beat(scene, at(time), beat, radius);
         }
         for &(start, end) in &self.suspicions {
-            let [start, end] = [start, end.unwrap_or(to)].map(|it| at(it).offset(0.0, 8.0));
+            let [start, end] = [start, end.unwrap_or(to + picture.params.heartbeat)]
+                .map(|it| at(it).offset(0.0, 8.0));
             scene.line(start, Point::new(end.x.max(start.x + 3.0), end.y), SUSPICION);
         }
     }
@@ -127,18 +153,22 @@ fn draw_beat(scene: &mut Scene, at: Point, beat: Beat, radius: f32) {
 }
 
 /// Returns the kind whose usual sign the two ends of a link have seen.
-fn sign(link: &[Direction; 2], (from, to): (Time, Time), interval: Time) -> FaultKind {
+fn sign(link: &[Direction; 2], record: &Record, params: &Params) -> FaultKind {
+    let ((from, to), interval) = (spectrum::window(params), params.heartbeat);
     let intervals = (to - from).as_us() / interval.as_us();
     // The last heartbeat may still be on its way at the end of the run.
     let is_steady = |it: &Direction| {
         it.beats.len() as u64 + 1 >= intervals && it.beats.iter().all(|it| it.1 == Beat::Punctual)
     };
-    // A suspicion may end in the last interval only because the fault does.
-    let mut ends = link.iter().flat_map(|it| &it.suspicions).filter_map(|(_, end)| *end);
+    // A suspicion also ends with its node's crash, and in the last interval with the fault.
+    let trusts_again = |it: &Direction| {
+        let mut ends = it.suspicions.iter().filter_map(|(_, end)| *end);
+        ends.any(|end| end + interval < to && !record.down_at(end).contains(it.by))
+    };
     match link.iter().filter(|it| !it.suspicions.is_empty()).count() {
         0 if link.iter().all(is_steady) => FaultKind::Healthy,
         0 => FaultKind::Degraded,
-        _ if ends.any(|end| end + interval < to) => FaultKind::Flapping,
+        _ if link.iter().any(trusts_again) => FaultKind::Flapping,
         1 => FaultKind::Asymmetric,
         _ => FaultKind::Full,
     }
@@ -158,9 +188,7 @@ fn conclusion(link: &[Direction; 2], record: &Record, length: Time) -> (Label, S
     match link.iter().filter(is_wrong).count() {
         0 => (DETECTED, tr!("Node {by} suspected {of}, which had really crashed.")),
         1 => (WRONG, tr!("Node {by} suspected that {of} had crashed, but {of} was up.")),
-        _ => {
-            (MUTUAL, tr!("Nodes {by} and {of} each wrongly suspected that the other had crashed."))
-        }
+        _ => (MUTUAL, tr!("Each node wrongly suspected that the other had crashed.").into()),
     }
 }
 
@@ -194,13 +222,22 @@ pub fn draw(picture: &Picture<'_>, scene: &mut Scene) {
         let record =
             if kind == current { Some(own) } else { picture.spectrum.records[index].as_ref() };
         let seen = record.map(link);
-        let sign = seen.as_ref().map_or(kind, |link| sign(link, (from, to), params.heartbeat));
+        let sign = seen.as_ref().zip(record).map_or(kind, |(link, it)| sign(link, it, params));
         let sign = &LABELS[2 * sign as usize + 1];
         let [name, sketch, beats, note] = parts(card, is_wide, sign.is_hidden(scene));
         draw_box(scene, card, COLORS[index]);
         let shorter: &[&str] = if kind == FaultKind::Asymmetric { &[tr!("One-way")] } else { &[] };
-        draw_label(scene, name, (&LABELS[2 * index], shorter), text.label.bold());
-        draw_pair(kind, [a, b], sketch.centered(sketch.w.min(104.0), 2.0 * RADIUS), scene);
+        let (label, style) = (&LABELS[2 * index], text.label.bold());
+        // An author's long name takes the room of the sketch too.
+        if label
+            .renamed(scene)
+            .is_some_and(|it| style.font.wrapped_height(it, name.w) > name.h + 4.0)
+        {
+            draw_label(scene, name.union(sketch), (label, &[]), style);
+        } else {
+            draw_label(scene, name, (label, shorter), style);
+            draw_pair(kind, [a, b], sketch.centered(sketch.w.min(104.0), 2.0 * RADIUS), scene);
+        }
         if kind == current {
             outline_choice(scene, card, summary::CORNER_RADIUS);
         }

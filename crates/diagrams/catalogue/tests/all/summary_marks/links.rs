@@ -65,6 +65,8 @@ struct Suspicion {
     by: usize,
     end: Option<u64>,
     is_wrong: bool,
+    /// True if it ended because its node trusted the other again, and not by a crash.
+    is_withdrawn: bool,
 }
 
 /// Returns the suspicions that the trace of two nodes has during a period.
@@ -74,13 +76,16 @@ fn suspicions(figure: &Figure, (from, to): (u64, u64)) -> Vec<Suspicion> {
         let (at, by) = (event.at.as_us(), usize::from(event.process.as_deref() == Some("B")));
         match event.kind {
             _ if at > to => {}
-            TraceKind::Suspected => {
-                found.push(Suspicion { by, end: None, is_wrong: !is_down[1 - by] })
-            }
+            TraceKind::Suspected => found.push(Suspicion {
+                by,
+                end: None,
+                is_wrong: !is_down[1 - by],
+                is_withdrawn: false,
+            }),
             TraceKind::Trusted | TraceKind::Crash => {
                 is_down[by] = event.kind == TraceKind::Crash;
                 if let Some(open) = found.iter_mut().find(|it| it.by == by && it.end.is_none()) {
-                    open.end = Some(at);
+                    (open.end, open.is_withdrawn) = (Some(at), !is_down[by]);
                 }
             }
             TraceKind::Restart => is_down[by] = false,
@@ -105,7 +110,8 @@ fn the_sign_and_the_sentence_of_the_chosen_fault_follow_the_traced_suspicions() 
             let counted = found.iter().filter(|it| it.is_wrong || !must_be_wrong);
             counted.map(|it| it.by).collect::<BTreeSet<_>>().len()
         };
-        let has_ended = found.iter().filter_map(|it| it.end).any(|end| end + interval < to);
+        let has_ended =
+            found.iter().any(|it| it.is_withdrawn && it.end.is_some_and(|end| end + interval < to));
         let (sign, text) = (text_in(scene, outline(scene).expect("a choice")), all_text(scene));
         let marks = [
             ("heartbeats", &sign, sides(false) == 0),
@@ -115,7 +121,7 @@ fn the_sign_and_the_sentence_of_the_chosen_fault_follow_the_traced_suspicions() 
             ("neither node suspected", &text, sides(false) == 0),
             ("really crashed", &text, sides(false) > 0 && sides(true) == 0),
             ("was up", &text, sides(true) == 1),
-            ("each wrongly suspected", &text, sides(true) == 2),
+            ("Each node wrongly suspected", &text, sides(true) == 2),
         ];
         let check = |(mark, text, holds): (&'static str, &String, bool)| {
             cases.check(mark, text.contains(mark), holds)
