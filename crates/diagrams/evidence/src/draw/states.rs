@@ -18,7 +18,7 @@ use figure::names::node::marked;
 use i18n::{tr, translate};
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Rect, Scene, Style, number};
+use scene::{Color, Hit, Rect, Scene, Style, TextStyle, number};
 use store_kit::cluster::draw_fault_note;
 
 /// The number of recent leases that are tokens.
@@ -93,10 +93,10 @@ fn layout(picture: &Picture<'_>, area: Rect, line_height: f32) -> [StateBox; 6] 
         let (state, phase, side) = (states[index], index / 2, index % 2);
         let cell = if area.is_narrow() {
             let spans = [Share(0.55), Share(1.0), Share(1.0)];
-            area.inset(8.0, 5.0).rows(spans, area.h * 0.09)[phase].column(side, 2, 68.0)
+            area.inset(8.0, 5.0).rows(spans, area.h * 0.09)[phase].column(side, 2, 70.0)
         } else {
             let grid = area.inset(20.0, 14.0);
-            grid.column(phase, 3, area.w * 0.11).row(side, 2, grid.h * 0.2)
+            grid.column(phase, 3, area.w * 0.125).row(side, 2, grid.h * 0.2)
         };
         let (color, _) = meaning(state, picture.context.params.checks);
         let is_large = matches!(color, Some(Color::Green | Color::Red));
@@ -197,12 +197,28 @@ fn draw_transitions(picture: &Picture<'_>, boxes: &[Rect; 6], scene: &mut Scene)
         ((active, ended), -1.0, early_end, style),
     ];
     for ((ends, shift, wordings, style), label) in transitions.into_iter().zip(&LABELS[ARROWS..]) {
-        let renamed = label.renamed(scene).map(str::to_owned);
-        let shown = renamed.as_deref().map_or(wordings.to_vec(), |it| vec![it]);
-        let rect = draw_transition(scene, ends, shift, &shown, style);
+        let rect = match label.renamed(scene).map(str::to_owned) {
+            Some(text) => draw_renamed_transition(scene, ends, shift, &text, style),
+            None => draw_transition(scene, ends, shift, wordings, style),
+        };
         let label = tr!("Change of state: {change}", change = wordings[0]);
         scene.add_hit(Hit::pointer_only(EvidenceTarget::Transition, label, rect));
     }
+}
+
+/// Draws an arrow with an author's text, which may reach further than the boxes at its ends.
+fn draw_renamed_transition(
+    scene: &mut Scene,
+    (from, to): (Rect, Rect),
+    shift: f32,
+    text: &str,
+    style: TextStyle,
+) -> Rect {
+    let (bounds, is_level) = (scene.bounds(), (from.center().y - to.center().y).abs() < 1.0);
+    let (dx, dy) = if is_level { (0.0, 12.0) } else { ((from.x - bounds.x).min(40.0), 0.0) };
+    // The topmost arrow of a phone has room only below it.
+    let shift = if is_level && from.center().y < bounds.y + 50.0 { 1.0 } else { shift };
+    draw_transition(scene, (from.inset(-dx, -dy), to.inset(-dx, -dy)), shift, &[text], style)
 }
 
 /// Draws a lease with its holder, and with its remaining time or its use after its end.
