@@ -31,6 +31,8 @@ const RETURN_MARGIN: f32 = 12.0;
 const SPREAD: f32 = 0.2;
 /// The smallest width of the floor's box, which has the longest name.
 const FLOOR_WIDTH_MIN: f32 = 176.0;
+/// The smallest width of a pane that names the run's faults.
+const NOTE_WIDTH_MIN: f32 = 290.0;
 /// The largest number of replicas that a box names.
 const NAMED_MAX: usize = 5;
 
@@ -77,7 +79,12 @@ struct StateMachine<'a> {
 
 /// Draws the state machine into the present pane.
 pub fn draw(picture: &Picture<'_>, scene: &mut Scene) {
-    let boxes = Boxes::new(draw_fault_note(&picture.whole_run, scene.bounds(), scene), scene);
+    let mut area = scene.bounds();
+    // A narrower pane is beside others, which show the faults.
+    if area.w >= NOTE_WIDTH_MIN {
+        area = draw_fault_note(&picture.whole_run, area, scene);
+    }
+    let boxes = Boxes::new(area, scene);
     let machine = StateMachine { picture, boxes, floor: Floor::of(&picture.periods) };
     machine.draw_arrows(scene);
     machine.draw_floor(scene);
