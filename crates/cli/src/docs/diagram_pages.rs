@@ -137,7 +137,9 @@ fn panes(entry: &Entry) -> String {
         return out;
     }
     out.push_str("\n| Pane | Contents | Shown by default |\n|---|---|---|\n");
+    let for_book = format!("The [book's figure](fifteen-figures.md#{}).", site::github_slug(title));
     for Pane { id, about, is_default, when, unless, default_when, default_unless, .. } in *panes {
+        let about = if *id == SUMMARY { for_book.as_str() } else { *about };
         let condition = when.map_or_default(|(key, value)| format!(" It needs `{key}={value}`."));
         let exception = unless.map(|(key, value)| format!(" It is absent with `{key}={value}`."));
         let condition = exception.unwrap_or(condition);
@@ -153,8 +155,6 @@ fn panes(entry: &Entry) -> String {
         };
         let _ = writeln!(out, "| `{id}` | {about}{condition} | {default} |");
     }
-    let anchor = site::github_slug(title);
-    let _ = writeln!(out, "\nThe summary has [blocks and labels](fifteen-figures.md#{anchor}).");
     if let Some((_, departure)) = DEPARTURES.iter().find(|(diagram, _)| diagram == id) {
         let _ = writeln!(out, "\n**Difference from the usual drawing:** {departure}");
     }
