@@ -172,7 +172,7 @@ fn check_story(link: &str, lines: &str) -> Output {
 #[test]
 fn a_retired_label_is_reported_and_fails_no_command() {
     let outputs = [
-        bivalent("run modes?names=this-run:ours"),
+        bivalent("run quorums?names=this-run:ours"),
         render("modes?panes=summary&names=this-run:ours"),
         render("modes?v=1&panes=summary&names=this-run:ours"),
         check_story("modes?panes=summary&names=this-run:ours", ""),

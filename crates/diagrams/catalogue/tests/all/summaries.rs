@@ -125,7 +125,13 @@ fn a_summary_of_a_run_with_loss_or_crashes_names_them() {
             for (spec, [_, end]) in sliders.filter_map(|it| ends(&figure, it.id)) {
                 let mut faulty = moved(entry, spec, end);
                 for frame in [DESKTOP, PHONE] {
-                    let text = all_text(&draw(&mut faulty, frame));
+                    let scene = draw(&mut faulty, frame);
+                    // The bands of `layers` show no run, so they must not depend on its faults.
+                    if entry.id == "layers" {
+                        assert_eq!(scene.items, draw(&mut start(entry), frame).items);
+                        continue;
+                    }
+                    let text = all_text(&scene);
                     if words.iter().all(|word| !text.contains(word)) {
                         problems.push(format!("{} does not name its {name}: {text}", entry.id));
                     }
@@ -152,7 +158,17 @@ fn variants(entry: &Entry) -> Vec<Link> {
     let examples = entry.examples.iter().map(|it| format!("{}?example={}", entry.id, it.id));
     links.extend(examples.map(|link| Link::parse(&link).0));
     // A guarantee has a row only if a store offers it, and only the search lists real systems.
-    let further = ["guarantees?chain=router:2:3,store,serializable", "frontier?store=lease"];
+    // Two statuses occur only before a run's result.
+    let further = [
+        "guarantees?chain=router:2:3,store,serializable",
+        "frontier?store=lease",
+        // Clock skew makes quorum reads stale, a read races with a write, and a read lacks replies.
+        "pacelc?example=strict&skew=2s",
+        "quorums?pace=manual&ev=ic1-1@0.1,ic2-0@0.1&t=1",
+        "quorums?pace=manual&ev=xC@0.1,xD@0.1,xE@0.1,ic1-0@0.2&t=2",
+        "hol?t=0.05",
+        "evidence?t=2.5",
+    ];
     links.extend(
         further.map(|it| Link::parse(it).0).into_iter().filter(|it| it.diagram == entry.id),
     );
@@ -204,10 +220,13 @@ fn empty_labels_leave_no_fixed_text_and_a_summary_without_controls_has_no_outlin
             }
             let lines = texts(&scene).map(|(_, text, _)| text).filter(has_word);
             let lines: BTreeSet<String> = lines.map(str::to_owned).collect();
-            // The result is a text of the run, even if a label has the same words.
-            let result = format!("{:?}", figure.report().headline);
+            // A text that outlasts a renaming too is a name from the run, with a label's words.
+            let is_of_run = |text: &str| {
+                let renamed = summary_of(entry, &link, &names(entry, str::to_owned), DESKTOP);
+                renamed.is_some_and(|(_, scene)| all_text(&scene).contains(text))
+            };
             for label in entry.labels {
-                if label.text.split('|').any(|it| lines.contains(it) && !result.contains(it)) {
+                if label.text.split('|').any(|it| lines.contains(it) && !is_of_run(it)) {
                     problems.insert(format!("{id}: an empty text does not hide {}", label.id));
                 }
             }
@@ -228,7 +247,12 @@ fn each_label_appears_in_the_summary_of_some_run() {
         let mut missing: Vec<_> = entry.labels.iter().enumerate().collect();
         for link in variants(entry) {
             let summary = summary_of(entry, &link, &names(entry, str::to_owned), DESKTOP);
-            let text = summary.map_or_default(|(_, scene)| all_text(&scene));
+            let Some((mut figure, mut scene)) = summary else { continue };
+            // Some labels belong to the reader's choice, which is marked only beside a control.
+            let printed = all_text(&scene);
+            figure.set_controls(entry.controls);
+            figure.draw_for_export(DESKTOP, &mut scene);
+            let text = printed + &all_text(&scene);
             missing.retain(|(index, _)| !text.contains(&own_word(*index)));
             if missing.is_empty() {
                 break;
