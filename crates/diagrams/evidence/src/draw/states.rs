@@ -11,14 +11,14 @@ use crate::target::EvidenceTarget;
 use crate::{lifetime, text};
 use consistency::analysis::evidence::{EvidenceKind, State};
 use diagram_kit::bars;
-use diagram_kit::parts::label::labelled_box;
+use diagram_kit::parts::label::{is_free, labelled_box};
 use diagram_kit::state_diagram::{draw_transition, glide};
 use diagram_kit::summary::draw_wordings;
 use figure::names::node::marked;
 use i18n::{tr, translate};
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Color, Hit, Rect, Scene, Style, TextStyle, number};
+use scene::{Color, Hit, Rect, Scene, Style, number};
 use store_kit::cluster::draw_fault_note;
 
 /// The number of recent leases that are tokens.
@@ -196,9 +196,14 @@ fn draw_transitions(picture: &Picture<'_>, boxes: &[Rect; 6], scene: &mut Scene)
         ),
         ((active, ended), -1.0, early_end, style),
     ];
-    for ((ends, shift, wordings, style), label) in transitions.into_iter().zip(&LABELS[ARROWS..]) {
-        let rect = match label.renamed(scene).map(str::to_owned) {
-            Some(text) => draw_renamed_transition(scene, ends, shift, &text, style),
+    // The pair of opposite arrows comes first, because its labels have no other room.
+    for index in [2, 3, 0, 1, 4, 5] {
+        let (ends, shift, wordings, style) = transitions[index];
+        let rect = match LABELS[ARROWS + index].renamed(scene).map(str::to_owned) {
+            Some(text) => {
+                let (ends, shift) = with_more_room(ends, shift, scene);
+                draw_transition(scene, ends, shift, &[&text], style)
+            }
             None => draw_transition(scene, ends, shift, wordings, style),
         };
         let label = tr!("Change of state: {change}", change = wordings[0]);
@@ -206,19 +211,31 @@ fn draw_transitions(picture: &Picture<'_>, boxes: &[Rect; 6], scene: &mut Scene)
     }
 }
 
-/// Draws an arrow with an author's text, which may reach further than the boxes at its ends.
-fn draw_renamed_transition(
-    scene: &mut Scene,
-    (from, to): (Rect, Rect),
+/// Returns the ends and the shift of an arrow that give an author's text any free room nearby.
+fn with_more_room(
+    ends @ (from, to): (Rect, Rect),
     shift: f32,
-    text: &str,
-    style: TextStyle,
-) -> Rect {
-    let (bounds, is_level) = (scene.bounds(), (from.center().y - to.center().y).abs() < 1.0);
-    let (dx, dy) = if is_level { (0.0, 12.0) } else { ((from.x - bounds.x).min(40.0), 0.0) };
-    // The topmost arrow of a phone has room only below it.
-    let shift = if is_level && from.center().y < bounds.y + 50.0 { 1.0 } else { shift };
-    draw_transition(scene, (from.inset(-dx, -dy), to.inset(-dx, -dy)), shift, &[text], style)
+    scene: &Scene,
+) -> ((Rect, Rect), f32) {
+    let (bounds, middle) = (scene.bounds(), from.center().y);
+    let (room, (dx, dy), side) = if (middle - to.center().y).abs() >= 1.0 {
+        (
+            Rect::new(from.x - 45.0, from.bottom() - 2.0, 45.0, to.y - from.bottom() + 4.0),
+            (40.0, 0.0),
+            shift,
+        )
+    } else if middle < bounds.y + 50.0 {
+        // The topmost arrow of a phone has room for two lines only below it.
+        (
+            Rect::new(from.right(), middle, to.x - from.right(), 40.0),
+            (0.0, 34.0 - from.h / 2.0),
+            1.0,
+        )
+    } else {
+        return (ends, shift);
+    };
+    let is_usable = shift.abs() <= 1.0 && bounds.covers(room) && is_free(scene, room);
+    if is_usable { ((from.inset(-dx, -dy), to.inset(-dx, -dy)), side) } else { (ends, shift) }
 }
 
 /// Draws a lease with its holder, and with its remaining time or its use after its end.
