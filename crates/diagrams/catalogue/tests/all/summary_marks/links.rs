@@ -176,7 +176,7 @@ fn each_kind_of_fault_has_its_usual_sign_until_a_slider_changes_its_run() {
 #[ignore = "slow: cargo xtask test"]
 fn a_transport_has_a_stalled_stream_only_while_its_receiver_lacks_or_holds_data() {
     let mut cases = Cases::default();
-    check_marks("hol", |figure, scene| {
+    let mut problems_at_playhead = |figure: &Figure, scene: &Scene| -> Vec<String> {
         let (text, rows) = (all_text(scene), figure.text_alternative().rows);
         let (tcp, quic) = text.split_once("QUIC").expect("two transports");
         let (tcp_rows, quic_rows) = rows.split_at(rows.len() / 2);
@@ -188,6 +188,13 @@ fn a_transport_has_a_stalled_stream_only_while_its_receiver_lacks_or_holds_data(
             cases.check(mark, is_drawn, is_stalled && (has_all_rows || is_drawn))
         };
         [("TCP", tcp, tcp_rows), ("QUIC", quic, quic_rows)].into_iter().filter_map(check).collect()
+    };
+    check_marks("hol", |figure, scene| {
+        let problems = problems_at_playhead(figure, scene);
+        // The figure rests at a stall, which is usually over at the end.
+        figure.seek(figure.end());
+        let last = draw(figure, 0, SIZE);
+        [problems, problems_at_playhead(figure, &last)].concat()
     });
     cases.assert_both("hol", &["TCP", "QUIC"]);
 }
@@ -226,8 +233,7 @@ fn a_mode_names_a_replica_only_while_the_trace_has_it_in_that_mode() {
             TraceKind::Crash => state = Some(""),
             TraceKind::Restart => state = None,
             _ => {
-                state =
-                    entries.iter().find(|it| event.text.starts_with(it.0)).map(|it| it.1).or(state)
+                state = entries.iter().find(|it| event.text.contains(it.0)).map(|it| it.1).or(state)
             }
         });
         let policy = if figure.param_value("mode").as_deref() == Some("cp") { "CP" } else { "AP" };
