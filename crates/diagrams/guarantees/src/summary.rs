@@ -34,9 +34,9 @@ pub const LABELS: &[Label] = &[
 ];
 
 const SERVICES: [Label; 3] = [
-    Label { id: "first-service", text: tr!(const "Store") },
-    Label { id: "second-service", text: tr!(const "Cache") },
-    Label { id: "third-service", text: tr!(const "Gateway") },
+    Label { id: "first-service", text: tr!(const "the first service's name") },
+    Label { id: "second-service", text: tr!(const "the second service's name") },
+    Label { id: "third-service", text: tr!(const "the third service's name") },
 ];
 const MEET: Label = Label { id: "meet", text: tr!(const "At best") };
 const RULE: Label = Label {
@@ -127,7 +127,8 @@ fn own_cell(
 
 /// Draws a text at the bottom of `area`, and returns the rest.
 fn draw_footnote(text: &str, area: Rect, scene: &mut Scene) -> Rect {
-    let height = NOTE.font.wrapped_height(text, area.w).min(3.0 * NOTE.font.line_height());
+    let lines_max = if area.h < 300.0 { 2.0 } else { 3.0 };
+    let height = NOTE.font.wrapped_height(text, area.w).min(lines_max * NOTE.font.line_height());
     let (rest, room) = area.split_top(area.h - height - if text.is_empty() { 0.0 } else { 6.0 });
     scene.fit_text(room, &[text], NOTE);
     rest
