@@ -52,6 +52,9 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) {
     );
     let shown =
         selection::shown(context, report.operations(), &selection::gatherings(context, report));
+    // An example of a quorum would pass for the outcome of a request.
+    let has_begun = report.operations().first().is_some_and(|it| it.invoked <= report.now);
+    let shown = shown.map(|quorum| quorum.filter(|it| it.operation.is_some() || !has_begun));
     let [read, write] = shown.map(|quorum| quorum.map_or_default(|it| it.members));
     let mut replicas: Vec<NodeId> = snapshot.all_servers().iter().collect();
     // The members of a quorum become neighbours. The quorum with the earlier letters stays on the left.

@@ -92,7 +92,10 @@ fn the_consistent_majority_writes_at_every_latency() {
             figure.set_panes("summary").expect("a summary");
             let scene = draw(&mut figure, 0, SIZE);
             let text = text_in(&scene, place(&scene, "zone:cp"));
-            let is_right = text.contains("Majority wrote 2") && text.contains("read refused");
+            // A minority that still trusts its leader passes the read on, and gets no answer.
+            let has_failed =
+                text.contains("Minority read refused") || text.contains("Minority no answer");
+            let is_right = text.contains("Majority wrote 2") && has_failed;
             assert!(is_right, "{mode} at {latency} ms: {text}");
         }
     }
@@ -155,12 +158,23 @@ fn quorums_claims_an_overlap_only_if_it_is_guaranteed() {
 }
 
 #[test]
+fn a_run_whose_only_request_is_a_read_has_no_write_quorum() {
+    let mut figure = run("quorums?pace=manual&panes=summary&ev=xC@0.1,xD@0.1,xE@0.1,ic1-0@0.2");
+    let text = texts(&draw(&mut figure, 0, SIZE)).join(" ");
+    assert!(
+        text.contains("Too few replies for a read") && !text.contains("Write quorum"),
+        "{text}"
+    );
+}
+
+#[test]
 fn a_renamed_overlap_does_not_stay_under_disjoint_quorums() {
     const RULE: &str = "ANY two quorums MUST overlap";
     for (size, expected) in
         [(3, [RULE, "got 2"]), (2, ["No replica is in both quorums.", "got 1: stale"])]
     {
-        let mut figure = run(&format!("quorums?panes=summary&r={size}&names=overlap:{RULE}"));
+        let start = "quorums?v=2&example=two-quorums&panes=summary";
+        let mut figure = run(&format!("{start}&r={size}&names=overlap:{RULE}"));
         let texts = texts(&draw(&mut figure, 0, SIZE));
         let has = |text: &str| texts.iter().any(|it| it == text);
         assert!(has("wrote 2") && expected.into_iter().all(has), "{texts:?}");
