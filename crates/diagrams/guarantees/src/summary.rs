@@ -41,7 +41,7 @@ const SERVICES: [Label; 3] = [
 const MEET: Label = Label { id: "meet", text: tr!(const "At best") };
 const RULE: Label = Label {
     id: "meet-rule",
-    text: tr!(const "Each service is rated alone. A formula, the meet, takes the weakest of each row. Staleness adds up."),
+    text: tr!(const "Each service is rated alone. A formula, the meet, takes the weakest of each row. Staleness and downtime add up."),
 };
 const MEASURED: Label =
     Label { id: "measured", text: tr!(const "Worst result in a simulated run") };

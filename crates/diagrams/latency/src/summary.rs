@@ -22,7 +22,7 @@ const NAMES: [Label; 5] = [
     Label { id: "eventual", text: tr!(const "Eventual") },
     Label { id: "causal", text: tr!(const "Causal") },
     Label { id: "bounded", text: tr!(const "Bounded staleness") },
-    Label { id: "lease", text: tr!(const "Linearizable by lease") },
+    Label { id: "lease", text: tr!(const "Lease, if clocks hold") },
     Label { id: "linearizable", text: tr!(const "Linearizable by leader check") },
 ];
 const LOCAL: Label = Label { id: "no-trip", text: tr!(const "no round trip") };

@@ -34,8 +34,8 @@ const NOTES: [Label; 3] = [
 ];
 /// The causes of the branches to 0 and to 1, and the two decisions.
 const BRANCHES: [Label; 2] = [
-    Label { id: "to-zero", text: tr!(const "a voter misses a 1") },
-    Label { id: "to-one", text: tr!(const "a voter misses a 0") },
+    Label { id: "to-zero", text: tr!(const "a 1 becomes a 0") },
+    Label { id: "to-one", text: tr!(const "a 0 becomes a 1") },
 ];
 const DECISIONS: [Label; 2] = [
     Label { id: "decided-zero", text: tr!(const "0 is decided") },
