@@ -41,7 +41,7 @@ const SERVICES: [Label; 3] = [
 const MEET: Label = Label { id: "meet", text: tr!(const "At best") };
 const RULE: Label = Label {
     id: "meet-rule",
-    text: tr!(const "Each service is rated alone. A formula, the meet, takes the weakest of each row. Staleness and downtime add up."),
+    text: tr!(const "Services are rated alone. A formula, the meet, takes each row's weakest. Staleness and downtime add."),
 };
 const MEASURED: Label =
     Label { id: "measured", text: tr!(const "Worst result in a simulated run") };
