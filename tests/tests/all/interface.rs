@@ -48,9 +48,10 @@ fn the_ids_of_panes_labels_and_tasks_remain() {
         let entry = lab::open::entry(id).expect(id);
         let lesson = content::lessons::of(id);
         let retired = entry.retired_panes.iter().map(|(id, _)| *id);
+        let labels = entry.labels.iter().map(|label| label.id);
         let present: [(_, Vec<&str>); 3] = [
             ("panes", entry.panes.iter().map(|pane| pane.id).chain(retired).collect()),
-            ("labels", entry.labels.iter().map(|label| label.id).collect()),
+            ("labels", labels.chain(entry.retired_labels.iter().copied()).collect()),
             ("tasks", lesson.tasks.iter().map(|task| &*task.id).collect()),
         ];
         for (kind, present) in present {
