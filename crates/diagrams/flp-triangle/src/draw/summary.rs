@@ -71,7 +71,11 @@ pub fn draw(picture: &Picture<'_>, scene: &mut Scene) {
     let chosen = chosen_corner(picture.params).filter(|_| is_live);
     let whole = scene.bounds().inset(1.5, 1.5).centered(SIZE_MAX.0, SIZE_MAX.1);
     let line = text.label.font.line_height();
-    let size = CardSize::new(whole, line);
+    let mut size = CardSize::new(whole, line);
+    // An author's word does not fit between the late votes, and needs a line above them.
+    if whole.h > 360.0 && labels::LATE_VOTE.renamed(scene).is_some_and(|it| !it.is_empty()) {
+        size.air += line;
+    }
     // A small triangle has no room for the conditions in its middle, and its faults replace them.
     let faults = describe_faults(picture, scene);
     let footer = Fixed(if scene.is_roomy() && faults.is_none() { 0.0 } else { line + 1.0 });
