@@ -32,6 +32,8 @@ const ARROW: Style = Style::stroke(Color::Blue, 2.0);
 
 /// The width below which the chart has smaller marks, and only its main labels.
 const SMALL_WIDTH: f32 = 520.0;
+/// The smallest height of a pane that has room for the key to the points.
+const KEYED_HEIGHT_MIN: f32 = 260.0;
 /// The largest distance from a design at which a click selects it.
 const REACH: f32 = 14.0;
 /// The shortest distance between two marks that has room for an arrow.
@@ -57,7 +59,12 @@ struct Chart<'a> {
 
 /// Returns true if an author has named an inner point. These are so close that all five get numbers.
 pub fn has_key(scene: &Scene) -> bool {
-    POINTS[1..4].iter().any(|it| it.renamed(scene).is_some_and(|text| !text.is_empty()))
+    scene.bounds().h >= KEYED_HEIGHT_MIN && !inner_names(scene).is_empty()
+}
+
+fn inner_names(scene: &Scene) -> Vec<String> {
+    let names = POINTS[1..4].iter().filter_map(|it| it.renamed(scene));
+    names.filter(|it| !it.is_empty()).map(str::to_owned).collect()
 }
 
 fn draw_number(scene: &mut Scene, at: Point, number: usize) {
@@ -89,6 +96,9 @@ pub fn draw(
 ) {
     let is_small = area.w < SMALL_WIDTH;
     let area = if has_key(scene) { draw_key(area, 3 - usize::from(is_small), scene) } else { area };
+    if !has_key(scene) {
+        inner_names(scene).iter().for_each(|name| scene.report_dropped(&[name]));
+    }
     let left = if is_small { 34.0 } else { 42.0 };
     let plot = Plot::over(Rect::new(area.x + left, area.y + 22.0, area.w - left, area.h - 46.0));
     // The axes grow a little less than the latencies, so that the slider visibly moves the designs.
