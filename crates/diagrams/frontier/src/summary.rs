@@ -20,7 +20,7 @@ use store_kit::cluster::draw_faults;
 const AXES: [Axis; 2] = [Axis::Read, Axis::Write];
 /// The width that a label needs between the vertical axis and the frontier.
 const STRIP_WIDTH_MIN: f32 = 60.0;
-const UP: Point = Point::new(0.0, -1.0);
+const DOWN: Point = Point::new(0.0, 1.0);
 const LEFT: Point = Point::new(-1.0, 0.0);
 const RIGHT: Point = Point::new(1.0, 0.0);
 
@@ -147,7 +147,7 @@ impl Zones<'_> {
             draw_callout(self.scene, &mut self.plot, texts, anchors, toward);
         };
         let texts = [(&*frontier, text.heading), (&*model, text.label)];
-        label(&texts, &[end.offset(-44.0, 2.0), end.lerp(first, 0.5), top.lerp(first, 0.3)], UP);
-        label(&[(&*trivial, text.heading)], &[top.offset(4.0, 16.0), corner.lerp(end, 0.5)], RIGHT);
+        label(&texts, &[end.offset(-44.0, 2.0), end.lerp(first, 0.5), top.lerp(first, 0.3)], DOWN);
+        label(&[(&*trivial, text.heading)], &[corner.lerp(end, 0.6), corner.lerp(end, 0.2)], LEFT);
     }
 }
