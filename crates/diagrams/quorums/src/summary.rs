@@ -97,6 +97,31 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) {
             scene.fit_text(outcome, &[&client.activity[0]], text.outcome.color(color));
         }
     }
+    draw_replicas(context, &replicas, row, scene);
+    let Some((formula, least)) = overlap::rule(context.params) else { return };
+    scene.fit_text(rule, &[&formula], text.label.bold());
+    scene.add_hit(Hit::pointer_only(QuorumTarget::Caption("rule"), formula, rule));
+    let label = match shown.map(|quorum| quorum?.operation) {
+        _ if !has_read || !has_write => return,
+        [Some(read), Some(write)] if !write.answered_by(read.invoked) => EARLY,
+        _ if read.intersection(write).is_empty() => DISJOINT,
+        _ if least == 0 => CHANCE,
+        _ => OVERLAP,
+    };
+    draw_label(scene, note, (&label, &[]), text.label);
+}
+
+/// Draws a row of replicas, each with its name and its present value.
+fn draw_replicas(
+    context: &DrawContext<'_, Register>,
+    replicas: &[NodeId],
+    row: Rect,
+    scene: &mut Scene,
+) {
+    let (text, snapshot) = (scene.typography(), context.monitor.snapshot());
+    let (report, line) =
+        (context.monitor.report(context.run, snapshot.at), text.heading.font.line_height());
+    let column = |index| row.column(index, replicas.len(), 0.0);
     let radius = (0.34 * column(0).w).min(0.2 * row.h);
     let newest = newest_value(report.operations(), report.now);
     for (index, id) in replicas.iter().enumerate() {
@@ -114,15 +139,4 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) {
             text.label,
         );
     }
-    let Some((formula, least)) = overlap::rule(context.params) else { return };
-    scene.fit_text(rule, &[&formula], text.label.bold());
-    scene.add_hit(Hit::pointer_only(QuorumTarget::Caption("rule"), formula, rule));
-    let label = match shown.map(|quorum| quorum?.operation) {
-        _ if !has_read || !has_write => return,
-        [Some(read), Some(write)] if !write.answered_by(read.invoked) => EARLY,
-        _ if read.intersection(write).is_empty() => DISJOINT,
-        _ if least == 0 => CHANCE,
-        _ => OVERLAP,
-    };
-    draw_label(scene, note, (&label, &[]), text.label);
 }
