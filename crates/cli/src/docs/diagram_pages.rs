@@ -83,9 +83,9 @@ pub fn summaries() -> String {
         let labels: String = labels.iter().map(row).collect();
         let _ = writeln!(
             out,
-            "\n## {title}\n\n{about} [More settings]({page}).\n\n\
+            "\n## {title}\n\n{about} [Settings]({page}).\n\n\
              ```html\n<bivalent-figure bare src=\"{link}\" params=\"{controls}\"></bivalent-figure>\n```\n\n\
-             <details><summary>For mdBook</summary>\n\n\
+             <details><summary>mdBook</summary>\n\n\
              ````markdown\n```bivalent\n{link}\nbare\nparams = \"{controls}\"\nlegend = \"{title}\"\n```\n````\n\n\
              </details><details><summary>Labels</summary>\n\n|Id|Text|\n|---|---|\n{labels}\n</details>"
         );
@@ -98,10 +98,6 @@ const DEPARTURES: &[(&str, &str)] = &[
     (
         "evidence",
         "Revocation branches from the active state, because evidence that has expired needs no revocation.",
-    ),
-    (
-        "guarantees",
-        "The chain can be weaker than the meet, because the staleness of two services adds up.",
     ),
     (
         "modes",
@@ -118,14 +114,9 @@ const DEPARTURES: &[(&str, &str)] = &[
          in messages. The plotted certificate of a majority expires, whereas that of a decision never would.",
     ),
     (
-        "layers",
-        "The top layer distinguishes theorems from physics, because each theorem holds only under its own assumptions.",
-    ),
-    (
         "frontier",
         "Every point is a simulated design, on axes for the latencies of reads and writes. No product is \
-         plotted, because its place depends on its [settings](databases.md). No product is paired with \
-         FLP, which limits all of them alike.",
+         plotted, because its place depends on its [settings](databases.md).",
     ),
 ];
 
