@@ -16,8 +16,8 @@ pub fn headline(report: &ClusterReport<'_>) -> Option<Headline> {
         None => Headline::new(Tone::Waiting, tr!("A write is still waiting"), caveat),
         Some(ended) if write.answered_by(ended) => {
             let time = number::duration((ended - write.invoked).as_us());
-            Headline::new(Tone::Measured, tr!("The write took {time}"), caveat)
+            Headline::new(Tone::Waiting, tr!("The write took {time}"), caveat)
         }
-        Some(_) => Headline::new(Tone::Measured, tr!("The write got no answer"), caveat),
+        Some(_) => Headline::new(Tone::Waiting, tr!("The write got no answer"), caveat),
     })
 }
