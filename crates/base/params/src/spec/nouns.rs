@@ -17,7 +17,6 @@ const NOUNS: &[&str] = &[
     "node\0nodes",
     "packet\0packets",
     "packet interval\0packet intervals",
-    "packet per round trip\0packets per round trip",
     "participant\0participants",
     "partition\0partitions",
     "process\0processes",
