@@ -8,7 +8,10 @@ themeButton(document.querySelector("button.theme"));
 // Some browsers let the keyboard scroll a wide table or code block only if it can take the focus.
 for (const block of document.querySelectorAll("pre, table")) block.setAttribute("tabindex", "0");
 
-for (const code of document.querySelectorAll("pre>code")) {
+document.querySelectorAll("pre>code").forEach(addCopyButton);
+
+/** @param {Element} code */
+function addCopyButton(code) {
   const copy = button(tr("Copy"), async () => {
     const written = navigator.clipboard?.writeText(code.textContent).then(() => true);
     const isCopied = await written?.catch(() => false);
