@@ -599,7 +599,15 @@ label: string,
 /**
  * True if the picture has the pane.
  */
-is_chosen: boolean, };
+is_chosen: boolean,
+/**
+ * The words of the option `params` whose controls are known to change the pane.
+ */
+controls: Array<string>,
+/**
+ * False if the pane needs no Play button.
+ */
+moves: boolean, };
 
 /**
  * The panes that a figure shows together, while it has others behind tabs.
