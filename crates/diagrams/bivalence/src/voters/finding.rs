@@ -139,7 +139,7 @@ impl Outcome for VotingOutcome<'_> {
 
     fn moment(&self) -> Option<Time> {
         // Only a pick in the first round can keep the tie.
-        let first = Some(LATENCY + voters::rest(LATENCY)).filter(|_| self.awaits_reader());
+        let first = self.awaits_reader().then(|| LATENCY + voters::rest(LATENCY));
         Some(first.unwrap_or(self.run.computed_until())).filter(|end| self.now >= *end)
     }
 
