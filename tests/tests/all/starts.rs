@@ -50,6 +50,24 @@ fn generated_examples_are_those_of_the_lessons() {
     }
 }
 
+/// A permalink may name a start in place of its settings, so a released start must never change.
+#[test]
+fn every_start_is_pinned_and_keeps_its_settings_and_its_run() {
+    let pinned = include_str!("../../compatibility/starts-0.10.0.tsv");
+    for entry in ENTRIES {
+        let permalink = format!("{}?v=2&example={}\t", entry.id, entry.examples[0].id);
+        assert!(pinned.contains(&permalink), "{permalink} is not pinned");
+    }
+    for line in pinned.lines() {
+        let [permalink, fingerprint, settings] = line.split('\t').collect::<Vec<_>>()[..] else {
+            panic!("{line}");
+        };
+        assert_eq!(run_of(permalink), run_of(settings));
+        let replayed = computed(permalink).fingerprint().map(|it| it.to_string());
+        assert_eq!(replayed.as_deref(), Some(fingerprint), "{permalink}");
+    }
+}
+
 #[test]
 fn an_example_builds_on_no_other_example() {
     for example in ENTRIES.iter().flat_map(|entry| entry.examples) {
