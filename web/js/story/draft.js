@@ -66,7 +66,7 @@ const SEPARATOR = /,(?=\s*[\w-]*\s*:)/;
  */
 export function namesIn(link) {
   const items = (new Link(link).get("names") ?? "").split(SEPARATOR).map((item) => /^([^:]+):(.*)/.exec(item));
-  return Object.fromEntries(items.filter(Boolean).map(([, id, name]) => [id, name || " "]));
+  return Object.fromEntries(items.filter((item) => item !== null).map(([, id, name]) => [id, name || " "]));
 }
 
 /**
