@@ -308,6 +308,10 @@ export class Player {
      */
     keep_times(): void;
     /**
+     * Returns the warnings for the author of the labels, about this frame and about a phone.
+     */
+    label_warnings(): string[];
+    /**
      * Highlights targets and their related targets. `sign:ID` selects everything drawn with that
      * legend symbol. Highlighting a chart series dims the other series.
      */
