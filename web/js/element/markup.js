@@ -60,8 +60,6 @@ const BASE_STYLE = [
   // A figure with open controls has a caption whether or not it has a story.
   ".root.small,.root.two{--foot:0px}.root.open:not(.small){--guide:0px}",
   "figcaption{box-sizing:border-box;font-size:14px;line-height:1.4;padding-top:4px}.small>figcaption{min-height:40px}",
-  // "Copy link" is below the link to the full page.
-  ".small.controlled>figcaption{min-height:48px}",
   // The link to the full page will share the caption's line, and must not make the caption wrap differently.
   ".root.small:not(.bare,.two){grid-template-columns:minmax(0,1fr) minmax(124px,auto)}.small>figcaption{grid-column:1}",
   // The `--high` of a bare figure is that of its picture, and `--bar` is the height of its rows of controls.
