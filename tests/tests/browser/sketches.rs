@@ -45,7 +45,7 @@ fn a_sketch_repeats_while_it_is_in_view_and_not_paused() {
     wait_until_true(&browser, "live() && seconds(figure) < 1.1 && alt().includes('got 2')");
     wait_until_true(
         &browser,
-        "shown('button,a,input').length === 7 && !shown('.chart-slot,.subtitle,.headline').length",
+        "shown('button,a,input').length === 8 && !shown('.chart-slot,.subtitle,.headline').length",
     );
     wait_until_true(&browser, "seconds(figure) === 1.2 && live().playing");
     wait_until_true(&browser, "seconds(figure) < 1.1");
