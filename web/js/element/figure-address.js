@@ -38,6 +38,7 @@ export function requestIn(page) {
  */
 function nameOf(el) {
   const root = /** @type {ShadowRoot} */ (el.getRootNode());
+  /** @type {Element[]} */
   const all = [...root.querySelectorAll(NAME)];
   if (root.host?.localName === NAME) return `${nameOf(root.host)}/${all.indexOf(el) + 1}`;
   const wrapper = el.parentElement?.querySelectorAll(NAME).length === 1 ? el.parentElement.id : "";
@@ -92,7 +93,7 @@ export async function followAddress(el) {
   if (!location.hash && visit?.type === "navigate")
     requestAnimationFrame(() => el.scrollIntoView({ block: "center", behavior: "instant" }));
   const first = await el.start();
-  const figure = await (el.shadowRoot?.querySelectorAll(NAME)[run - 1]?.start() ?? first);
+  const figure = /** @type {Figure | null} */ (await (el.shadowRoot?.querySelectorAll(NAME)[run - 1]?.start() ?? first));
   if (!figure?.player || !settings.length) return;
   /** @type {typeof import("../figure/shell.js")} */
   const { setPhrase } = await importAsset("shell.js");
