@@ -66,3 +66,15 @@ export function applyTheme(element, root, sensor) {
   root.classList.toggle("on-darkened", isOnDarkened);
   if (isOnDarkened) root.style.setProperty("--page-ground", backgroundBehind(element) ?? "white");
 }
+
+/**
+ * Adapts an element to a change of its page's theme or zoom.
+ * @param {HTMLElement & { figure: import("../figure/figure.js").Figure | null }} element
+ * @param {HTMLElement} root @param {HTMLElement} sensor
+ * @param {boolean} settled true if the change is over, so that it is worth measuring the figure
+ */
+export function followSurroundings(element, root, sensor, settled) {
+  applyTheme(element, root, sensor);
+  const stage = settled && element.figure?.player && element.figure.stage;
+  if (stage && stage.scale !== stage.enlarged) stage.measure();
+}

@@ -1,7 +1,7 @@
 // The element <bivalent-figure src="LINK">, which shows a live figure in another site's page.
 // It shows a static image at once, and loads the simulation when the figure comes near the window.
 
-import { applyLayoutClasses, applyName, applyTheme } from "./appearance.js";
+import { applyLayoutClasses, applyName, applyTheme, followSurroundings } from "./appearance.js";
 import { ATTRIBUTES, hasTwoFigures, isBare, isOn, isSmall, PARTS, SHARED, sourceOf, viewOf } from "./attributes.js";
 import { setClock, takeLead } from "./clock.js";
 import { containDrags } from "./drag-boundary.js";
@@ -14,7 +14,7 @@ import { captionTag, choiceInMarkup, choiceOf, languageOf, translationJson } fro
 import { openFigure, stateAfter, stateOf } from "./live-figure.js";
 import { isDiagramId, load, NAME, script, unknownDiagram } from "./loading.js";
 import { applyHostStyles, applyStyles, ENGLISH, make, slotWrappedPosters } from "./markup.js";
-import { openAt } from "./moment.js";
+import { openAtMoment } from "./moment.js";
 import { Placeholder } from "./placeholder.js";
 import { computeForPrint, printImageUntilChanged } from "./print.js";
 import { reflectAttributes, upgradeProperties } from "./properties.js";
@@ -25,7 +25,6 @@ import { answerKey, hasStory, hasStrayStep, stepSources } from "./story-source.j
 import { unwatchSurroundings, watchSurroundings } from "./surroundings.js";
 import { offerToWords, watchWords } from "./words.js";
 import { guardSliders } from "../figure/drags.js";
-import { Link } from "../link.js";
 import { offerDarkImages } from "../site/images.js";
 import { selectLanguage, tr } from "../i18n.js";
 
@@ -109,7 +108,7 @@ class BivalentFigure extends HTMLElement {
     this.#connected = true;
     offerToWords(this);
     [this, this.#shadow].forEach(offerDarkImages);
-    watchSurroundings(this, this.#sensor, (settled) => this.#followSurroundings(settled));
+    watchSurroundings(this, this.#sensor, (settled) => followSurroundings(this, this.#root, this.#sensor, settled));
     this.#children.observe(this, { childList: true, subtree: true, characterData: true, attributes: true });
     applyTheme(this, this.#root, this.#sensor);
     this.#applyLayout();
@@ -147,7 +146,7 @@ class BivalentFigure extends HTMLElement {
     if (SHARED.includes(name)) this.#pair?.setAttribute(name, now);
     if (name === "theme") applyTheme(this, this.#root, this.#sensor);
     if (["steps", "verdicts", "params"].includes(name)) this.#narrate();
-    if (name === "moment") this.#openAtMoment(this.#source);
+    if (name === "moment") openAtMoment(this, this.#pair, this.#source);
     if (!this.#starting && this.#connected && (name === "reveal" || name === "alt" || PARTS.includes(name))) this.#wait();
     const figure = this.#figure;
     if (!figure?.player) return;
@@ -316,7 +315,7 @@ class BivalentFigure extends HTMLElement {
     const link = saved ?? this.#source;
     const figure = comparison ? await this.#openPair(comparison, sources) : this.#openFigure(sources, loaded);
     if (generation !== this.#generation) return this.#starting;
-    const opened = this.#narrate().then(() => (generation === this.#generation ? this.#openAtMoment(link) : undefined));
+    const opened = this.#narrate().then(() => (generation === this.#generation ? openAtMoment(this, this.#pair, link) : undefined));
     if (figure?.player && !saved) this.#keepPoster(loaded, opened);
     await opened;
     if (generation !== this.#generation) return this.#starting;
@@ -380,15 +379,6 @@ class BivalentFigure extends HTMLElement {
     if (isOn(this, "bare") || isOn(this, "repeat")) pair.elements[0].addEventListener("ready", ({ target }) => takeLead(target.figure));
     pair.elements[1].start();
     return pair.elements[0].start();
-  }
-
-  /** @param {string} link the link that was opened, whose own time takes precedence */
-  async #openAtMoment(link) {
-    const moment = this.getAttribute("moment");
-    if (moment == null || new Link(link).has("t") || hasStory(this)) return;
-    // The second run follows the first.
-    const [figure] = this.#pair ? await Promise.all(this.#pair.elements.map((el) => el.start())) : [this.#figure];
-    if (figure?.player && !figure.guide.isScripted) await openAt(figure, moment);
   }
 
   /** Shows the story and follows the steps in the page's prose. The scripts for both load on demand. */
@@ -506,13 +496,6 @@ class BivalentFigure extends HTMLElement {
     this.#key.replaceChildren(...answerKey(this).map((line) => make("p", {}, line)));
     this.#pair?.fold(isSmall(this));
     if (hasStory(this) || this.hasAttribute("steps")) applyHostStyles(this);
-  }
-
-  /** @param {boolean} settled true if the change is over, so that it is worth measuring the figure */
-  #followSurroundings(settled) {
-    applyTheme(this, this.#root, this.#sensor);
-    const stage = settled && this.#figure?.player && this.#figure.stage;
-    if (stage && stage.scale !== stage.enlarged) stage.measure();
   }
 }
 

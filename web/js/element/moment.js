@@ -1,6 +1,7 @@
 // The attribute `moment`, which opens a figure at the moment that `bivalent render` draws.
 
 import { takeLead } from "./clock.js";
+import { hasStory } from "./story-source.js";
 import { Link } from "../link.js";
 import { tr } from "../i18n.js";
 
@@ -33,7 +34,7 @@ export function exampleMoment(figure) {
  * @param {Figure} figure a figure whose author has written no time in its link
  * @param {string} moment
  */
-export async function openAt(figure, moment) {
+async function openAt(figure, moment) {
   if (!MOMENTS.includes(moment)) {
     const message = tr('unknown value "{value}"; the valid values are {values}', { value: moment, values: MOMENTS.join(", ") });
     figure.notice.show(tr("Some attributes of this figure are invalid:"), [{ key: "moment", message }]);
@@ -64,4 +65,18 @@ export async function openAt(figure, moment) {
   figure.playback.previewAt(opening ?? figure.call("representative_time"));
   figure.loop.catchUp();
   figure.loop.reportSoon();
+}
+
+/**
+ * Applies an element's attribute `moment`, unless it has a story.
+ * @param {HTMLElement & { figure: Figure | null }} el
+ * @param {import("./pair.js").Pair | null} pair its two figures, if it has `against`
+ * @param {string} link the link that was opened, whose own time takes precedence
+ */
+export async function openAtMoment(el, pair, link) {
+  const moment = el.getAttribute("moment");
+  if (moment == null || new Link(link).has("t") || hasStory(el)) return;
+  // The second run follows the first.
+  const [figure] = pair ? await Promise.all(pair.elements.map((one) => one.start())) : [el.figure];
+  if (figure?.player && !figure.guide.isScripted) await openAt(figure, moment);
 }

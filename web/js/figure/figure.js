@@ -240,10 +240,8 @@ export class Figure extends EventTarget {
   }
 
   /** @param {import("./notes.js").Notes} notes */
-  addNotes(notes) {
+  setNotes(notes) {
     this.#notes = notes;
-    this.root.append(notes.el);
-    notes.showDeeds(this.call("interventions") ?? []);
   }
 
   /** Loads the texts now, if they were deferred. */

@@ -57,7 +57,11 @@ export async function loadTexts(figure, opening) {
  */
 function addNotes(figure, { Notes }) {
   figure.useLanguage();
-  if (!figure.notes && figure.player) figure.addNotes(new Notes(figure));
+  if (figure.notes || !figure.player) return;
+  const notes = new Notes(figure);
+  figure.setNotes(notes);
+  figure.root.append(notes.el);
+  notes.showDeeds(figure.call("interventions") ?? []);
 }
 
 /**
