@@ -2,9 +2,7 @@
 
 use crate::block::Block;
 use crate::error::BlockError;
-use crate::run::{Run, Runs};
-use content::story::Story;
-use figure::{Figure, image};
+use figure::{Entry, Figure, image};
 use params::{Link, Spec};
 use std::collections::BTreeSet;
 
@@ -41,15 +39,9 @@ pub fn hidden(block: &Block, figure: &Figure, second: Option<&Figure>) -> Vec<Bl
     option.ids().filter_map(warning).collect()
 }
 
-/// Returns a warning for each control in `params` that does not change the block's chosen panes.
-pub fn idle(block: &Block, runs: &Runs, story: Option<&Story>) -> Vec<BlockError> {
+/// Returns a warning for each control in `params` that changes the chosen panes in none of the block's `links`.
+pub fn idle(block: &Block, entry: &Entry, links: &[Link]) -> Vec<BlockError> {
     let Some(option) = block.option("params") else { return Vec::new() };
-    let entry = runs.first.figure.entry();
-    let link = |run: &Run| Link { view: run.view.clone(), ..run.figure.opened().clone() };
-    let links = match story {
-        Some(story) => story.step_links(entry),
-        None => [&runs.first].into_iter().chain(&runs.second).map(link).collect(),
-    };
-    let warnings = image::idle_controls(entry, &links, &option.ids().collect::<Vec<_>>());
+    let warnings = image::idle_controls(entry, links, &option.ids().collect::<Vec<_>>());
     warnings.iter().map(|it| option.error(format!("params: {it}"))).collect()
 }

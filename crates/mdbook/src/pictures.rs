@@ -201,7 +201,12 @@ impl Pictures {
         }
         let entry = runs.first.figure.entry();
         if let Some(hints) = book.hints {
-            hints.borrow_mut().extend(crate::controls::idle(block, &runs, story));
+            let link = |run: &Run| Link { view: run.view.clone(), ..run.figure.opened().clone() };
+            let links = match story {
+                Some(story) => story.step_links(entry),
+                None => [&runs.first].into_iter().chain(&runs.second).map(link).collect(),
+            };
+            hints.borrow_mut().extend(crate::controls::idle(block, entry, &links));
         }
         book.warn(runs.first.choose_curve(block).err().map(block_error))?;
         let draw = |mut run| Picture::of_run(&mut run, block, &style, book).map_err(block_error);
