@@ -32,7 +32,7 @@ export function requestIn(page) {
 }
 
 /**
- * Returns the id of an element or of a wrapper around only that element. Without an id, the second `cap` is `cap-2`.
+ * Returns the id of an element or of a wrapper around only that element. Without an id, the second figure of a diagram is `ID-2`.
  * @param {Element} el
  * @returns {string}
  */

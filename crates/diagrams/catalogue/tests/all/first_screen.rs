@@ -127,7 +127,7 @@ fn timed_networks_show_latency_loss_and_crashes() {
             // `bivalence` has no time, and `layers` opens on a map that runs no protocol.
             "bivalence" | "layers" => &[],
             // Its two endpoints never crash.
-            "hol" => &["latency", "message loss"],
+            "hol" => &["latency in packets per round trip", "message loss"],
             _ => &["latency", "message loss", "node crashes"],
         };
         let figure = open(&lessons::of(entry.id).first_example().link);
