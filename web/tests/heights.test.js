@@ -74,7 +74,7 @@ test("a bare figure reserves the height of its default panes, or else that of on
 test("a bare figure reserves one row for up to three controls, and stacks them on a phone", () => {
   const rows = (attributes, width) =>
     /(\d+)\*.* (\d+)px\)$/
-      .exec(controlsHeight(element({ src: "cap", view: "main", ...attributes }), width))
+      .exec(controlsHeight(element({ src: "other", view: "main", ...attributes }), width))
       .slice(1)
       .join();
   const params = "mode,lat:Distance to the replica,loss";
