@@ -233,7 +233,8 @@ fn a_mode_names_a_replica_only_while_the_trace_has_it_in_that_mode() {
             TraceKind::Crash => state = Some(""),
             TraceKind::Restart => state = None,
             _ => {
-                state = entries.iter().find(|it| event.text.contains(it.0)).map(|it| it.1).or(state)
+                state =
+                    entries.iter().find(|it| event.text.contains(it.0)).map(|it| it.1).or(state);
             }
         });
         let policy = if figure.param_value("mode").as_deref() == Some("cp") { "CP" } else { "AP" };
