@@ -5,7 +5,7 @@ use super::curve::{Curve, ROWS};
 use super::diagram::is_scripted;
 use super::names;
 use super::params::ConsistencyLevel as Level;
-use diagram_kit::summary::{self, draw_label, draw_wordings};
+use diagram_kit::summary::{self, draw_label};
 use figure::Measurement;
 use figure::panes::Label;
 use i18n::tr;
@@ -117,13 +117,12 @@ pub fn draw(curve: &Curve<'_>, report: &ClusterReport<'_>, scene: &mut Scene) {
         let (trips, style) = (round_trips(level), text.label.anchor(Anchor::Start));
         let lines = if trips.is_hidden(scene) { 1 } else { 2 };
         let name = name.centered(name.w - 12.0, lines as f32 * line);
-        let wordings =
-            [names::title(level), if level.is_linearizable() { tr!("Linearizable") } else { "" }];
+        let short = if level.is_linearizable() { tr!("Linearizable") } else { "" };
         // An author's name for a row's first level would be wrong for another.
         if level == ROWS[index][0] {
-            draw_wordings(scene, name.row(0, lines, 0.0), (&NAMES[index], &wordings), style.bold());
+            draw_label(scene, name.row(0, lines, 0.0), (&NAMES[index], &[short]), style.bold());
         } else {
-            scene.fit_text(name.row(0, lines, 0.0), &wordings, style.bold());
+            scene.fit_text(name.row(0, lines, 0.0), &[names::title(level), short], style.bold());
         }
         draw_label(scene, name.row(lines - 1, lines, 0.0), (&trips, &[]), style.muted());
         draw_point(&axis, row, (level, bar), scene);
