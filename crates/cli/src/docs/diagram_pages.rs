@@ -75,8 +75,14 @@ pub fn summaries() -> String {
     let mut out = String::new();
     for entry @ Entry { id, title, panes, labels, .. } in ENTRIES {
         let Some(summary) = panes.iter().find(|pane| pane.id == SUMMARY) else { continue };
-        // The page of `guardian` opens on the failure, but a book shows the working mechanism.
-        let link = format!("{id}?panes={SUMMARY}{}", if *id == "guardian" { "&on=on" } else { "" });
+        let setting = match *id {
+            // The start gives up nothing, and draws as Liveness. A figure's menu would name the former.
+            "flp-triangle" => "&give=live",
+            // The page opens on the failure, but a book shows the working mechanism.
+            "guardian" => "&on=on",
+            _ => "",
+        };
+        let link = format!("{id}?panes={SUMMARY}{setting}");
         let (about, page) = (summary.about, file_name(id));
         let controls = entry.control_names(summary.controls).join(",");
         let row = |it: &Label| format!("|`{}`|{}|\n", it.id, it.text.replace('|', "\\|"));
@@ -86,7 +92,7 @@ pub fn summaries() -> String {
             "\n## {title}\n\n{about} [Settings]({page}).\n\n\
              ```html\n<bivalent-figure bare src=\"{link}\" params=\"{controls}\"></bivalent-figure>\n```\n\n\
              <details><summary>mdBook</summary>\n\n\
-             ````markdown\n```bivalent\n{link}\nbare\nparams = \"{controls}\"\nlegend = \"{title}\"\n```\n````\n\n\
+             ````markdown\n```bivalent\n{link}\nbare\nparams = \"{controls}\"\nlegend = \"{title}.\"\n```\n````\n\n\
              </details><details><summary>Labels</summary>\n\n|Id|Text|\n|---|---|\n{labels}\n</details>"
         );
     }
