@@ -176,7 +176,7 @@ fn a_figure_in_which_nothing_travels_has_no_playback_unless_it_is_a_page() {
         assert_eq!(eval_on_figure(&browser, "figure.figure.playing"), false);
     }
     let reader = Reader::on_desktop("quorums/?tab=summary");
-    reader.wait_for_targets();
+    reader.wait_for("the summary's tab", "return document.querySelector('[role=tab][aria-selected=true]')?.textContent === 'Summary'");
     assert_eq!(reader.count(".bar:not([hidden]) .play"), 1);
 }
 
