@@ -76,7 +76,7 @@ pub fn summaries() -> String {
     for entry @ Entry { id, title, panes, labels, .. } in ENTRIES {
         let Some(summary) = panes.iter().find(|pane| pane.id == SUMMARY) else { continue };
         let setting = match *id {
-            // The start gives up nothing, and draws as Liveness. A figure's menu would name the former.
+            // With the start's `give=none`, the menu would say "nothing" while Liveness is outlined.
             "flp-triangle" => "&give=live",
             // The page opens on the failure, but a book shows the working mechanism.
             "guardian" => "&on=on",
