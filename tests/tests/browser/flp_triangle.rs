@@ -1,5 +1,6 @@
 //! The `flp-triangle` diagram: dropping assumptions with a click or a key.
 
+use crate::host_page::{open_in_column, wait_for_live_figures};
 use crate::reader::Reader;
 use suite::browser::{Screen, Theme};
 
@@ -75,4 +76,17 @@ fn the_page_has_one_button_for_each_corner() {
     reader.open_page("flp-triangle/?give=det");
     buttons("live,safe,async");
     reader.assert_no_errors("with coins");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn an_embedded_menu_names_the_outlined_corner() {
+    let figure =
+        "<bivalent-figure bare src='flp-triangle?panes=summary' params='give'></bivalent-figure>";
+    let browser = open_in_column(Screen::DESKTOP, figure);
+    wait_for_live_figures(&browser, 1);
+    let menu = "document.querySelector('bivalent-figure').shadowRoot.querySelector('[id$=-give]')";
+    let entries =
+        format!("return [...{menu}.options].map(it => it.value + (it.selected ? '*' : '')).join()");
+    assert_eq!(browser.run(&entries, &[]), "safe,live*,async,det,crash");
 }

@@ -210,10 +210,13 @@ export class Controls {
   }
 
   select(row) {
-    const options = row.spec.options.map(({ id, label }) => h("option", { value: id }, label));
-    const el = h("select", { id: row.id }, ...options);
+    const { options, buttons = [] } = row.spec;
+    // Values that share a button on the page look alike in the picture, so they also share an entry.
+    const entryOf = (value) => buttons.map((ids) => ids.split("|")).find((ids) => ids.includes(value))?.[0] ?? value;
+    const entries = options.filter(({ id }) => entryOf(id) === id).map(({ id, label }) => h("option", { value: id }, label));
+    const el = h("select", { id: row.id }, ...entries);
     el.addEventListener("change", () => this.set(row, el.value));
-    row.put = ({ text: value }) => assign(el, "value", value);
+    row.put = ({ text: value }) => assign(el, "value", entryOf(value));
     return [el];
   }
 

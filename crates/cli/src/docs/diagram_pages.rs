@@ -75,13 +75,8 @@ pub fn summaries() -> String {
     let mut out = String::new();
     for entry @ Entry { id, title, panes, labels, .. } in ENTRIES {
         let Some(summary) = panes.iter().find(|pane| pane.id == SUMMARY) else { continue };
-        let setting = match *id {
-            // With the start's `give=none`, the menu would say "nothing" while Liveness is outlined.
-            "flp-triangle" => "&give=live",
-            // The page opens on the failure, but a book shows the working mechanism.
-            "guardian" => "&on=on",
-            _ => "",
-        };
+        // The page opens on the failure, but a book shows the working mechanism.
+        let setting = if *id == "guardian" { "&on=on" } else { "" };
         let link = format!("{id}?panes={SUMMARY}{setting}");
         let (about, page) = (summary.about, file_name(id));
         let controls = entry.control_names(summary.controls).join(",");
