@@ -57,7 +57,7 @@ fn slider(word: &str, figure: &Figure) -> Result<&'static Spec, String> {
     named.min_by_key(|spec| !spec.applies(|id| figure.param_value(id))).ok_or_else(|| {
         let sliders = entry.specs.iter().filter(|spec| is_slider(spec));
         let ids: Vec<_> = sliders.map(|spec| spec.id).collect();
-        let words = ids.iter().copied().chain(entry.slider_names().into_keys());
+        let words = ids.iter().copied().chain(entry.slider_names().into_iter().map(|it| it.0));
         let nearest = params::nearest(word, words).filter(|nearest| *nearest != word);
         let hint = nearest.map_or_default(|nearest| format!("; did you mean {nearest:?}?"));
         format!("there is no slider {word:?}; the sliders are {}{hint}", ids.join(", "))

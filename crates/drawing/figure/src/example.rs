@@ -3,7 +3,6 @@
 use crate::Entry;
 use machine::Time;
 use params::{Link, Version};
-use std::collections::BTreeSet;
 
 /// The value of the link key `example` that selects the parameters' defaults.
 pub const NO_EXAMPLE: &str = "none";
@@ -41,7 +40,9 @@ impl Example {
 
     /// Returns true if a value of the link key `panes` chooses the example's own panes.
     pub(crate) fn has_panes(&self, panes: &str) -> bool {
-        BTreeSet::from_iter(self.run().panes.split(',')) == BTreeSet::from_iter(panes.split(','))
+        let contains = |a: &str, b: &str| b.split(',').all(|id| a.split(',').any(|it| it == id));
+        let own = self.run().panes;
+        contains(&own, panes) && contains(panes, &own)
     }
 }
 

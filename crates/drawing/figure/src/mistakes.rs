@@ -51,13 +51,15 @@ impl Entry {
     /// Returns the keys of the slider with this name, or else the nearest of all keys of a link.
     fn nearest_key(&self, key: &str) -> Option<String> {
         let names = self.slider_names();
-        let keys_of = |name: &str| names.get(name).map(|keys| keys.join(" / "));
+        let keys_of = |name: &str| {
+            names.iter().find(|(known, _)| *known == name).map(|(_, keys)| keys.join(" / "))
+        };
         keys_of(&key.to_ascii_lowercase()).or_else(|| {
             // A link with `v=1` lacks the key `example`, which must not be its own suggestion.
             let common = params::common_keys().filter(|common| *common != key);
             let others = self.texts.iter().map(|text| text.id).chain(common);
             let nearest =
-                params::nearest_key(self.specs, others.chain(names.keys().copied()), key)?;
+                params::nearest_key(self.specs, others.chain(names.iter().map(|it| it.0)), key)?;
             let is_key = self.specs.iter().any(|spec| spec.id == nearest);
             keys_of(nearest).filter(|_| !is_key).or_else(|| Some(nearest.to_owned()))
         })

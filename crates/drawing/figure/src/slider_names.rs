@@ -5,16 +5,15 @@
 
 use crate::Entry;
 use params::Spec;
-use std::collections::BTreeMap;
 
-/// Each name, with the English label of the parameters that it stands for.
+/// Each name in alphabetical order, with the English label of the parameters that it stands for.
 const NAMES: [(&str, &str); 5] = [
+    ("crashes", "node crashes"),
     ("latency", "latency"),
     ("latency", "latency in packets per round trip"),
-    ("loss", "message loss"),
-    ("crashes", "node crashes"),
-    // The key of this parameter is `loss`, which the name above hides.
+    // The key of this parameter is `loss`, which the name below hides.
     ("link-loss", "loss on faulty links"),
+    ("loss", "message loss"),
 ];
 
 /// A condition of the network that a named slider sets.
@@ -40,10 +39,12 @@ impl Condition {
 impl Entry {
     /// Returns the slider names of this diagram, each with the keys that it stands for. A name has
     /// several keys if the slider's key depends on another setting.
+    ///
+    /// A `BTreeMap` with string keys would add 1 % to a page, with its own copy of the standard sort.
     #[must_use]
-    pub fn slider_names(&self) -> BTreeMap<&'static str, Vec<&'static str>> {
+    pub fn slider_names(&self) -> Vec<(&'static str, Vec<&'static str>)> {
         let keys = |name| self.named_sliders(name).map(|spec| spec.id).collect::<Vec<_>>();
-        let all = NAMES.into_iter().map(|(name, _)| (name, keys(name)));
+        let all = NAMES.chunk_by(|a, b| a.0 == b.0).map(|rows| (rows[0].0, keys(rows[0].0)));
         all.filter(|(_, keys)| !keys.is_empty()).collect()
     }
 

@@ -8,7 +8,7 @@
 use crate::{Clock, Entry, Figure, Gesture, View};
 use i18n::translate;
 use params::{Kind, Opt, Scale, Spec};
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 use std::collections::BTreeMap;
 
 /// The summary of a diagram in a gallery.
@@ -66,7 +66,8 @@ pub struct Schema {
     choices: usize,
     /// The keys that each slider name, such as `latency`, stands for in `params` and `ranges`.
     #[cfg_attr(feature = "types", ts(type = "Record<string, string[]>"))]
-    slider_names: BTreeMap<&'static str, Vec<&'static str>>,
+    #[serde(serialize_with = "as_object")]
+    slider_names: Vec<(&'static str, Vec<&'static str>)>,
     specs: Vec<Parameter>,
     /// The name of one playhead step. It is absent if the playhead counts virtual time.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -137,6 +138,10 @@ impl Schema {
             samples: entry.samples,
         }
     }
+}
+
+fn as_object<S: Serializer>(pairs: &[(&str, Vec<&str>)], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_map(pairs.iter().map(|(name, keys)| (name, keys)))
 }
 
 /// The id of the link text that holds a search query. A diagram with this text has a search field.

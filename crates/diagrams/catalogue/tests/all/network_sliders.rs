@@ -29,7 +29,7 @@ fn another_setting_has_no_such_sentence() {
 fn both_ends_of_every_network_slider_explain_themselves() {
     let mut problems = Vec::new();
     for entry in selected() {
-        let keys: Vec<_> = entry.slider_names().into_values().flatten().collect();
+        let keys: Vec<_> = entry.slider_names().into_iter().flat_map(|it| it.1).collect();
         let start = opening(entry.id);
         let sliders = visible_controls(&start).into_iter();
         for spec in

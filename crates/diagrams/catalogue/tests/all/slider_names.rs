@@ -25,7 +25,8 @@ fn each_name_stands_for_one_visible_control_of_every_diagram_that_has_it() {
             let shown = specs.iter().filter(|spec| visible.contains(spec)).count();
             assert_eq!(shown, usize::from(expected.contains(&name)), "{}: {name}", entry.id);
             assert!(keys.iter().all(|key| entry.controls.contains(key)), "{}: {keys:?}", entry.id);
-            assert_eq!(entry.slider_names().remove(name).unwrap_or_default(), keys);
+            let listed = entry.slider_names().into_iter().filter(|it| it.0 == name);
+            assert_eq!(Vec::from_iter(listed.flat_map(|it| it.1)), keys);
         }
     }
 }
@@ -34,7 +35,7 @@ fn each_name_stands_for_one_visible_control_of_every_diagram_that_has_it() {
 fn no_slider_name_makes_a_parameter_unreachable() {
     for entry in selected() {
         for spec in entry.specs {
-            let mut words = entry.slider_names().into_keys().chain([spec.id]);
+            let mut words = entry.slider_names().into_iter().map(|it| it.0).chain([spec.id]);
             assert!(words.any(|it| entry.controls_named(it).contains(&spec)), "{}", spec.id);
         }
     }

@@ -4,7 +4,6 @@ use super::start::overlaid;
 use super::{Figure, migration};
 use machine::Time;
 use params::{Link, ShortHash, Version};
-use std::collections::BTreeSet;
 
 impl Figure {
     /// Returns the link to this run with all its parameters and interventions, so that equal runs
@@ -68,7 +67,7 @@ impl Figure {
         let (wanted, _) = read(link);
         let pair = |id: &str| (id.to_owned(), wanted.text(id).unwrap_or_default());
         let is_written = |id: &str| start.pairs.iter().chain(&link.pairs).any(|(key, _)| key == id);
-        let mut own = BTreeSet::new();
+        let mut own = Vec::new();
         // A default can follow another setting, so the keys that neither link writes come last.
         for takes_any_key in [false, true, true, true] {
             let pairs = self.entry.parameter_ids().filter(|id| own.contains(id)).map(pair);
