@@ -291,11 +291,6 @@ export class Player {
      */
     interventions(): wire.Intervened[];
     /**
-     * Places a note next to a target of the last drawn picture. Returns the note's x, y and width,
-     * and both ends of its pointer, or nothing if the picture has no such target or no room.
-     */
-    invitation(target: string, text: string): Float32Array;
-    /**
      * Returns true if the last drawn picture lacks a result that is still being computed.
      */
     is_provisional(): boolean;
@@ -348,6 +343,10 @@ export class Player {
      */
     objects(): wire.Hit[];
     /**
+     * Decides whether the panes outside the default picture get tabs, as on a page.
+     */
+    offer_other_panes(offers_others: boolean): void;
+    /**
      * Returns the ids of the views that the menu "Inspect" offers for the present run.
      */
     offered_views(): string[];
@@ -356,7 +355,7 @@ export class Player {
      */
     open_pane(id: string): void;
     /**
-     * Opens the tab that draws most of the targets.
+     * Opens the tab of the picture that draws most of the targets.
      */
     open_pane_with(targets: string[]): void;
     /**
@@ -384,7 +383,7 @@ export class Player {
      */
     pane_choices(): wire.PaneChoice[];
     /**
-     * Returns the tabs of the main picture, whichever view is open. There are none if all its panes fit.
+     * Returns the tabs of the main picture, whichever view is open. A single tab is left out.
      */
     pane_tabs(): wire.PaneTab[];
     /**
