@@ -171,6 +171,7 @@ class Panel extends Below {
     /** @type {[string, string, string[]]} */
     const asked = [this.link, this.seeds.input.value, varied.map(({ key, values }) => `${key.input.value}=${values.input.value}`)];
     const turn = (this.turn = (this.turn ?? 0) + 1);
+    const panel = currentPanel();
     let plan;
     try {
       plan = await this.planner.ask("plan", ...asked);
@@ -180,7 +181,8 @@ class Panel extends Below {
     }
     if (turn !== this.turn) return null;
     this.complain(null);
-    this.remember(asked[1], varied);
+    // The reader may have followed a link meanwhile, whose event `hashchange` has yet to arrive.
+    if (panel === currentPanel()) this.remember(asked[1], varied);
     const seeds = Number(asked[1]);
     const summary = tr("{runs}: {settings}, {seeds} each.", {
       runs: tr(["{count} run", "{count} runs"], { count: plan.runs }),
