@@ -67,7 +67,7 @@ pub static ENTRY: Entry = Entry {
     touch_hint: Some(tr!(const "Tap a dot in the chart to make that design yours.")),
     examples: include!("examples.in"),
     controls: &["w", "r", "store", "x", "y", "scale", "loss", "crash"],
-    choices: 3,
+    choices: 2,
     short_sliders: params::SEARCH_SLIDERS,
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,
