@@ -154,7 +154,8 @@ fn the_first_section_has_few_tab_stops_and_a_phrase_announces_its_outcome() {
     );
     assert_eq!(browser.run_async(&load, &[]), true, "each figure has its own name");
     let is_at_next = "return document.querySelectorAll('article h2')[1].matches(':focus-within')";
-    let stops = (1..=36).find(|_| {
+    // Each of the two figures with controls also has the button "Copy link".
+    let stops = (1..=36 + 2).find(|_| {
         browser.press(key::TAB);
         browser.run(is_at_next, &[]) == true
     });

@@ -16,7 +16,8 @@ fn the_page_opens_on_the_example_of_cap_and_compares_it_on_request() {
     let reader = Reader::without_motion("cap/");
     reader.open(&format!("{}compare/", site::url()));
     let roots = "[...document.querySelectorAll('bivalent-figure')].map(it => it.shadowRoot)";
-    let results = format!("{roots}.map(it => it.querySelector('.headline b')?.textContent).join()");
+    let results =
+        format!("{roots}.map(it => it.querySelector('.headline .technical')?.textContent).join()");
     reader.wait_for(
         "both results",
         &format!("return /^not available,not linearizable$/i.test({results})"),

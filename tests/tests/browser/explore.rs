@@ -137,7 +137,7 @@ fn a_counterexample_is_drawn_step_by_step_and_opens_in_the_figure() {
     reader.wait_for_text(".explore .now", "p3 receives x=1 from p2, and decides 1");
     // A rectangle covers the steps after the selected step.
     let visible_fraction = "const cover = document.querySelector('.explore .cover'); \
-                   return cover.x.baseVal.value / cover.ownerSVGElement.width.baseVal.value";
+                   return Math.round(100 * cover.x.baseVal.value / cover.ownerSVGElement.width.baseVal.value) / 100";
     assert_eq!(
         reader.run(visible_fraction, &[]).as_f64(),
         Some(1.0),

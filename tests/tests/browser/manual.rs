@@ -46,7 +46,11 @@ fn a_button_copies_a_block() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     open(&browser, "fifteen-figures/");
     browser.wait_for("the button", "return Boolean(document.querySelector('.copy button'))");
+    // The answer lasts two seconds, which a busy page can spend on loading its figures.
+    let record = "const el = document.querySelector('.copy'); \
+        new MutationObserver(() => window.answer ??= el.innerText).observe(el, { childList: true, subtree: true })";
+    browser.run(record, &[]);
     browser.click(".copy button");
-    browser.wait_for("the answer", "return document.querySelector('.copy').innerText === 'Copied'");
+    assert_eq!(browser.wait_for("the answer", "return window.answer"), "Copied");
     assert!(browser.clipboard().starts_with("<script type=\"module\""));
 }
