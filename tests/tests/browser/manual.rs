@@ -46,6 +46,8 @@ fn a_button_copies_a_block() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     open(&browser, "fifteen-figures/");
     browser.wait_for("the button", "return Boolean(document.querySelector('.copy button'))");
+    // Reading the clipboard once grants the page the permission to use it.
+    drop(browser.clipboard());
     // The answer lasts two seconds, which a busy page can spend on loading its figures.
     let record = "const el = document.querySelector('.copy'); \
         new MutationObserver(() => window.answer ??= el.innerText).observe(el, { childList: true, subtree: true })";
