@@ -147,8 +147,7 @@ fn a_counterexample_is_drawn_step_by_step_and_opens_in_the_figure() {
                 slider.value = 0; slider.dispatchEvent(new Event('input', { bubbles: true }))";
     reader.run(rewind, &[]);
     reader.wait_for_text(".explore .now", "The inputs are 011.");
-    let fraction = reader.number(visible_fraction);
-    assert!((0.4..=0.5).contains(&fraction), "later steps are covered: {fraction}");
+    assert_eq!(reader.run(visible_fraction, &[]).as_f64(), Some(0.45), "later steps are covered");
     reader.assert_no_errors("with a counterexample");
     reader.press_named("Open the run in this diagram");
     reader.wait_for_verdict("two decided differently");
