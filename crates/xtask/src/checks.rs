@@ -330,7 +330,7 @@ fn html() -> Result<()> {
 
 fn spelling() -> Result<()> {
     let mut codespell = command("codespell");
-    codespell.args(["--ignore-words-list", "abd,cachin,crate,edn,golab,mattern,nd,pease,te"]);
+    codespell.args(["--ignore-words-list", "abd,cachin,crate,edn,golab,mattern,nd,pease,ser,te"]);
     codespell.args(["--skip", "*.js,*.css,*.wasm,*.png,*.gif,licences.txt"]);
     tools::run(codespell.args(["dist", "docs", "README.md", "ARCHITECTURE.md", "CHANGELOG.md"]))
 }
