@@ -5,7 +5,7 @@ use crate::reader::Reader;
 use crate::sketches::step;
 use std::fs;
 use suite::book::{BuiltBook, folder};
-use suite::browser::{Browser, Screen, Theme, key};
+use suite::browser::{Browser, Capability, Screen, Theme, key};
 use suite::site;
 use xtask::server::Server;
 
@@ -98,8 +98,10 @@ fn copy_link_copies_the_permalink_or_else_offers_it_in_a_field() {
     step(&browser, "figure.params = null", "!shown('.copy-link').length");
     step(&browser, "figure.params = 'lat', figure.bare = false", "figure.figure?.player");
     wait_until_true(&browser, "shown('.copy-link').length");
-    browser.emulate_print();
-    wait_until_true(&browser, "!shown('.copy-link').length");
+    if Capability::PrintMedia.is_supported() {
+        browser.emulate_print();
+        wait_until_true(&browser, "!shown('.copy-link').length");
+    }
 }
 
 /// Builds a book with a small copy of the site. Its one figure is far down the page.

@@ -5,7 +5,7 @@ use crate::host_page::{
 };
 use crate::reader::Reader;
 use serde_json::json;
-use suite::browser::{Browser, Screen, Theme};
+use suite::browser::{Browser, Capability, Screen, Theme};
 
 const VIEWPORT: &str = "<meta name=viewport content='width=device-width'>";
 
@@ -47,6 +47,9 @@ fn a_poster_survives_a_link_around_it() {
     browser.wait_for("three equal posters", are_alike);
     eval_on_figure(&browser, "void await figure.start()");
     wait_until_true(&browser, "shown('.hits button').length && !shown('.poster').length");
+    if !Capability::PrintMedia.is_supported() {
+        return;
+    }
     browser.emulate_print();
     let print = "(dispatchEvent(new Event('beforeprint')), \
                  [document.images[0], inside('canvas')].map(el => el.checkVisibility()))";
@@ -56,6 +59,9 @@ fn a_poster_survives_a_link_around_it() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_unfinished_picture_is_printed_as_a_notice() {
+    if !Capability::PrintMedia.is_supported() {
+        return;
+    }
     let figure = "<p style='height:5000px'></p><bivalent-figure bare src='frontier?v=1&panes=summary&seed=77'></bivalent-figure>";
     let browser = open_in_column(
         Screen::DESKTOP,
