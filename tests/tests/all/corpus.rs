@@ -7,7 +7,7 @@ use sha2::{Digest, Sha256};
 use std::sync::Mutex;
 
 /// The links of each release, and the SHA-256 hash of that file.
-const CORPUS: [(&str, &str); 9] = [
+const CORPUS: [(&str, &str); 10] = [
     (
         include_str!("../../compatibility/links-0.1.0.tsv"),
         "7939d014ed4c7fdeacf55a6d4e62434fcb5ebfa23188b4d7870f0c9e8758e705",
@@ -43,6 +43,10 @@ const CORPUS: [(&str, &str); 9] = [
     (
         include_str!("../../compatibility/links-0.9.0.tsv"),
         "9b851ab78755a2666220f0222250f6e10920b5f9949d3e86bbb7c55071dd82d6",
+    ),
+    (
+        include_str!("../../compatibility/links-0.10.0.tsv"),
+        "03d19d897818e123716f2d73ec726b5304f589b3b18e6cc2616cfcc8360f85ea",
     ),
 ];
 const CORRECTIONS: &str = include_str!("../../compatibility/corrections.tsv");
@@ -93,6 +97,10 @@ fn has_field(line: &str, field: &str) -> bool {
     line.split(['\t', ' ']).any(|it| it == field)
 }
 
+fn is_version_2(line: &str) -> bool {
+    line.contains("?v=2")
+}
+
 fn replay(wanted: impl Fn(&str) -> bool) {
     let lines = corpus().filter(|line| wanted(line));
     let corrected = |line| CORRECTIONS.lines().find(|other| link_of(other) == link_of(line));
@@ -128,19 +136,25 @@ fn replay(wanted: impl Fn(&str) -> bool) {
 
 #[test]
 fn links_replay_as_recorded() {
-    replay(|line| !line.starts_with("frontier") && !line.contains("db="));
+    replay(|line| !line.starts_with("frontier") && !line.contains("db=") && !is_version_2(line));
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn links_of_products_replay_as_recorded() {
-    replay(|line| line.contains("db="));
+    replay(|line| line.contains("db=") && !is_version_2(line));
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn links_of_frontier_replay_as_recorded() {
-    replay(|line| line.starts_with("frontier"));
+    replay(|line| line.starts_with("frontier") && !is_version_2(line));
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn links_of_version_2_replay_as_recorded() {
+    replay(is_version_2);
 }
 
 #[test]

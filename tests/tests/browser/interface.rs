@@ -93,6 +93,33 @@ fn the_place_in_the_chapter_that_release_0_7_0_stored_is_offered() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_story_link_history_draft_and_host_query_of_release_0_10_0_open() {
+    let record = include_str!("../../compatibility/browser-0.10.0.json");
+    let record: Value = serde_json::from_str(record).expect("JSON");
+    let text = |key: &str| record[key].as_str().expect(key);
+    let reader = Reader::without_motion(text("story link"));
+    reader.wait_for_text(".caption", "A partition cuts C off from A and B.");
+
+    reader.run("Object.assign(localStorage, arguments[0])", &[record["storage"].clone()]);
+    reader.open(&format!("{}check/", site::url()));
+    reader.wait_for(
+        "the stale read",
+        "return document.querySelector('.headline[data-tone=violated]')",
+    );
+    let fields = "return [document.querySelector('#text').value.split('\\n').length, init.value]";
+    assert_eq!(reader.run(fields, &[]), json!([4, "7"]));
+
+    let figure = "<bivalent-figure id=fig-cap bare src='cap?panes=summary' params=latency,loss></bivalent-figure>";
+    let page = crate::host_page::serve_host_page("style-src 'unsafe-inline'", figure);
+    reader.open(&format!("{page}{}", text("host page's query")));
+    wait_until_true(
+        &reader,
+        "['lat=120ms', 'loss=10%25'].every(it => figure.link()?.includes(it))",
+    );
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_element_keeps_its_methods_events_parts_and_styles() {
     let browser = open_host_page(
         "<bivalent-figure src='cap?v=2&seed=3' reveal=interaction><b slot=caption>Caption</b></bivalent-figure>\

@@ -67,8 +67,16 @@ fn shards_in_the_first_format_merge() {
 #[test]
 fn shards_in_the_second_format_merge_to_the_recorded_csv() {
     for version in [
-        "1d4fb72", "bca6c739", "a10dfd56", "da8c8a73", "3b993ddf", "0d608d18", "e1566a0f",
-        "ef8d9988", "ca086305",
+        "1d4fb72",
+        "bca6c739",
+        "a10dfd56",
+        "da8c8a73",
+        "3b993ddf",
+        "0d608d18",
+        "e1566a0f",
+        "ef8d9988",
+        "ca086305",
+        "bd6bf4947",
     ] {
         let merged =
             bivalent(&format!("merge {} {} --csv", shard_path(version, 0), shard_path(version, 1)));
