@@ -177,7 +177,7 @@ impl Step {
             Self::Real => xtask::real::test(coverage.products),
             Self::Docs => docs(),
             Self::Site => with_site(&site::deny_warnings),
-            Self::Size => with_site(&|| size::check(&site::dist(), outdated)),
+            Self::Size => with_site(&|| size::check_as_deployed(outdated)),
             Self::Types => with_site(&|| scripts::check_declarations(outdated)),
             Self::Html => with_site(&html),
             Self::Spelling => with_site(&spelling),

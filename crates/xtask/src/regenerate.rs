@@ -67,7 +67,7 @@ impl Group {
                 browser::check_chromium()?;
                 site::build(BuildMode::Production)?;
                 scripts::check_declarations(Outdated::Rewrite)?;
-                size::check(&site::dist(), Outdated::Rewrite)
+                size::check_as_deployed(Outdated::Rewrite)
             }
         }
     }

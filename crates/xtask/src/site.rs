@@ -220,7 +220,8 @@ fn write_pages(site: &Path, only: Option<&str>) -> Result<()> {
 }
 
 /// Returns the command `bivalent site` for a folder.
-fn site_command(site: &Path) -> Command {
+#[must_use]
+pub fn site_command(site: &Path) -> Command {
     let mut command = tools::command("cargo");
     command.args(["run", "--quiet", "--bin", "bivalent", "--", "site"]).arg(site);
     // The command's output only lists the diagrams' folders.

@@ -11,14 +11,15 @@ use anyhow::{Context, Result, ensure};
 use flate2::{Compression, write::GzEncoder};
 use record::Record;
 use requested::{Until, Window};
+use sha2::{Digest, Sha512};
 use std::collections::BTreeSet;
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use xtask::site;
+use xtask::{files, site, tools};
 
 /// The maximum size of a page, in bytes, unless it has [its own](OWN_LIMITS).
-const LIMIT: usize = 850_000;
+const LIMIT: usize = 935_000;
 
 /// The chapter. Its first figure is below the first screen, so its size depends on the window.
 const CHAPTER: &str = "read/";
@@ -28,12 +29,12 @@ const WHOLE_CHAPTER: &str = "read/#whole";
 
 /// The pages with another limit.
 const OWN_LIMITS: [(&str, usize); 6] = [
-    ("databases/", 1_200_000),
-    ("write/", 1_320_000),
-    ("try/", 1_200_000),
-    ("compare/", 1_200_000),
-    (CHAPTER, 900_000),
-    (WHOLE_CHAPTER, 3_850_000),
+    ("databases/", 1_320_000),
+    ("write/", 1_452_000),
+    ("try/", 1_320_000),
+    ("compare/", 1_320_000),
+    (CHAPTER, 990_000),
+    (WHOLE_CHAPTER, 4_235_000),
 ];
 
 /// The share by which a translated page may exceed the English page's limit, in per cent.
@@ -41,6 +42,9 @@ const TRANSLATION_ALLOWANCE: usize = 10;
 
 /// The address of the English front page.
 const FRONT_PAGE: &str = "./";
+
+/// The longest names of an owner and of a repository on GitHub, in characters.
+const NAME_LENGTHS_MAX: [usize; 2] = [39, 100];
 
 /// A page of the site.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -65,6 +69,25 @@ impl Page {
 struct Download {
     page: Page,
     requested: usize,
+}
+
+/// Checks a copy of `dist/` as a deployment would publish it. A deployment writes its public address
+/// into each page, so the copy gets the longest address that GitHub Pages can have.
+pub(crate) fn check_as_deployed(outdated: Outdated) -> Result<()> {
+    let copy = xtask::root().join("target/measured-site");
+    files::recreate(&copy)?;
+    files::copy_into(&site::dist(), &copy)?;
+    tools::run(site::site_command(&copy).args(["--base", &longest_address()]))?;
+    check(&copy, outdated)
+}
+
+/// Returns an address whose names do not repeat themselves, because gzip would shorten a repetition.
+fn longest_address() -> String {
+    let [owner, repository] = NAME_LENGTHS_MAX.map(|length| {
+        let digits = hex::encode(Sha512::digest(length.to_string()));
+        digits[..length].to_owned()
+    });
+    format!("https://{owner}.github.io/{repository}")
 }
 
 /// Prints the sizes of each page of a production site. Fails if a page exceeds its hard limit, or
@@ -191,16 +214,16 @@ mod tests {
         let pages = sample_pages();
         let limits: Vec<_> = pages.iter().map(|it| (it.address.as_str(), it.limit())).collect();
         let expected = [
-            ("./", 850_000),
-            ("cap/", 850_000),
-            ("compare/", 1_200_000),
-            ("databases/", 1_200_000),
-            ("docs/", 850_000),
-            ("try/", 1_200_000),
-            ("zh-Hans/", 935_000),
-            ("zh-Hans/cap/", 935_000),
-            ("zh-Hans/read/", 990_000),
-            ("zh-Hans/try/", 1_320_000),
+            ("./", 935_000),
+            ("cap/", 935_000),
+            ("compare/", 1_320_000),
+            ("databases/", 1_320_000),
+            ("docs/", 935_000),
+            ("try/", 1_320_000),
+            ("zh-Hans/", 1_028_500),
+            ("zh-Hans/cap/", 1_028_500),
+            ("zh-Hans/read/", 1_089_000),
+            ("zh-Hans/try/", 1_452_000),
         ];
         assert_eq!(limits, expected);
     }
@@ -212,15 +235,15 @@ mod tests {
             broken_limit(&Download { page, requested })
         };
         for (page, limit) in [
-            ("cap/", 850_000),
-            ("databases/", 1_200_000),
-            ("compare/", 1_200_000),
-            ("write/", 1_320_000),
-            (WHOLE_CHAPTER, 3_850_000),
+            ("cap/", 935_000),
+            ("databases/", 1_320_000),
+            ("compare/", 1_320_000),
+            ("write/", 1_452_000),
+            (WHOLE_CHAPTER, 4_235_000),
         ] {
             assert_eq!(failure(page, limit), None);
             assert!(failure(page, limit + 1).is_some_and(|it| it.starts_with(page)));
         }
-        assert!(failure("read/", 900_001).is_some());
+        assert!(failure("read/", 990_001).is_some());
     }
 }

@@ -185,10 +185,11 @@ fn build_site() -> Result<()> {
 
 fn check_size(folder: Option<PathBuf>) -> Result<()> {
     browser::check_chromium()?;
-    if folder.is_none() {
-        build_site()?;
+    let outdated = Outdated::from_environment();
+    match folder {
+        Some(folder) => size::check(&folder, outdated),
+        None => build_site().and_then(|()| size::check_as_deployed(outdated)),
     }
-    size::check(&folder.unwrap_or_else(site::dist), Outdated::from_environment())
 }
 
 fn complete_site() -> Result<()> {

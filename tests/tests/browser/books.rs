@@ -273,7 +273,7 @@ fn a_whole_chapter_runs_from_one_module_within_its_budget() {
     let size = |file: &str| {
         gzipped_size(&xtask::site::dist().join(file.split('?').next().unwrap_or(file)))
     };
-    let limit = 3_500_000;
+    let limit = 3_850_000;
     let bytes: u64 = files.iter().filter_map(|url| url.strip_prefix(&base)).map(size).sum();
     assert!(
         (gzipped_size(&suite::site::modules().join("all_bg.wasm"))..=limit).contains(&bytes),

@@ -81,6 +81,8 @@ impl Browser {
         }
         // Playback would otherwise take a core from the caller.
         self.0.command("url", &json!({ "url": "about:blank" }))?;
+        // A full browser requests the icon, but the headless shell does not.
+        files.insert(site.join("icon.svg"));
         Ok(files)
     }
 }
