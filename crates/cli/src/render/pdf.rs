@@ -11,7 +11,7 @@ use krilla::num::NormalizedF32;
 use krilla::page::PageSettings;
 use krilla::paint::{Fill, FillRule, LineJoin, Paint, Stroke, StrokeDash};
 use krilla::surface::Surface;
-use krilla::text::{Font, GlyphId, KrillaGlyph};
+use krilla::text::{Font, GlyphId, KrillaGlyph, Tag};
 use krilla::{Document, SerializeSettings, color::rgb};
 use resvg::usvg::{self, Node, tiny_skia_path::PathSegment};
 use std::collections::BTreeMap;
@@ -42,8 +42,11 @@ pub fn encode(tree: &usvg::Tree, description: &str) -> Result<Vec<u8>> {
 struct Painter<'a> {
     tree: &'a usvg::Tree,
     surface: Surface<'a>,
-    fonts: BTreeMap<usvg::FontKey, Option<Font>>,
+    fonts: BTreeMap<FontInstance, Option<Font>>,
 }
+
+/// A font, with the tag of each of its variable axes and the bits of that axis's value.
+type FontInstance = (usvg::FontKey, Vec<([u8; 4], u32)>);
 
 impl Painter<'_> {
     fn group(&mut self, group: &usvg::Group) {
@@ -74,14 +77,7 @@ impl Painter<'_> {
         self.surface.set_fill(span.fill.as_ref().map(fill));
         self.surface.set_stroke(None);
         for glyph in &span.positioned_glyphs {
-            let load = || {
-                self.tree
-                    .font(glyph.font)
-                    .and_then(|it| Font::new(it.data.clone().into(), it.index))
-            };
-            let Some(font) = self.fonts.entry(glyph.font).or_insert_with(load).clone() else {
-                continue;
-            };
+            let Some(font) = self.font(glyph.font, &span.variations) else { continue };
             // The glyph's transform includes the scale of the font size, which krilla also applies.
             let (size, text) = (glyph.font_size(), &glyph.text);
             let scale = font.units_per_em() / size;
@@ -91,6 +87,17 @@ impl Painter<'_> {
             self.surface.draw_glyphs(Point::from_xy(0.0, 0.0), &glyphs, font, text, size, false);
             self.surface.pop();
         }
+    }
+
+    /// Loads a font. A variable font takes its weight from `axes`, and a static font ignores them.
+    fn font(&mut self, key: usvg::FontKey, axes: &[usvg::FontVariation]) -> Option<Font> {
+        let instance = (key, axes.iter().map(|it| (it.tag, it.value.to_bits())).collect());
+        let load = || {
+            let file = self.tree.font(key)?;
+            let axes: Vec<_> = axes.iter().map(|it| (Tag::new(&it.tag), it.value)).collect();
+            Font::new_variable(file.data.clone().into(), file.index, &axes)
+        };
+        self.fonts.entry(instance).or_insert_with(load).clone()
     }
 }
 
@@ -127,4 +134,50 @@ fn stroke(stroke: &usvg::Stroke) -> Stroke {
     let ((paint, opacity), width) = (ink(stroke.paint(), stroke.opacity()), stroke.width().get());
     let dash = stroke.dasharray().map(|it| StrokeDash { array: it.to_vec(), offset: 0.0 });
     Stroke { paint, opacity, width, dash, line_join: LineJoin::Round, ..Stroke::default() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Selects a font whose only letter, I, grows from a hairline to a block along the axis `wght`.
+    struct VariableBar;
+
+    impl usvg::FontResolver for VariableBar {
+        fn select_font(&self, _: &usvg::Font) -> Option<usvg::FontKey> {
+            Some(usvg::FontKey(0))
+        }
+
+        fn select_fallback(
+            &self,
+            _: char,
+            _: &usvg::Font,
+            _: &[usvg::FontKey],
+        ) -> Option<usvg::FontKey> {
+            None
+        }
+
+        fn load(&self, _: usvg::FontKey) -> Option<usvg::FontData> {
+            Some(usvg::FontData::new(
+                include_bytes!("../../tests/all/variable-bar.ttf").to_vec(),
+                0,
+            ))
+        }
+    }
+
+    fn pdf(weights: [u16; 2]) -> Vec<u8> {
+        let texts = weights.map(|it| format!("<text y='20' font-weight='{it}'>I</text>")).concat();
+        let svg =
+            format!("<svg xmlns='http://www.w3.org/2000/svg' width='30' height='30'>{texts}</svg>");
+        let resolvers = usvg::Resolvers { font: &VariableBar, ..<_>::default() };
+        let tree = usvg::Tree::from_str(&svg, &<_>::default(), &resolvers).unwrap();
+        encode(&tree, "").unwrap()
+    }
+
+    #[test]
+    fn a_variable_font_is_embedded_once_for_each_weight() {
+        let count = |weights| String::from_utf8_lossy(&pdf(weights)).matches("/FontFile2").count();
+        assert_eq!([count([400, 400]), count([400, 700])], [1, 2]);
+        assert!(pdf([400, 400]) != pdf([100, 100]), "the text has the font's default weight");
+    }
 }
