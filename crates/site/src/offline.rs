@@ -100,7 +100,7 @@ fn when_stored(file: &str, build_folder: &str) -> Option<Stored> {
     let Some((tag, path)) = translated else { return when_stored_in_english(file, build_folder) };
     let is_on_demand = match asset {
         // The messages of a module are stored like the module.
-        Some(_) => is_large_module(path),
+        Some(_) => path.starts_with(modules::CHALLENGE),
         None => when_stored_in_english(path, build_folder)? == Stored::OnDemand,
     };
     Some(if is_on_demand { Stored::OnDemand } else { Stored::WithLanguage(tag) })
@@ -117,21 +117,14 @@ fn editor_scripts(imports: &BTreeMap<String, Vec<String>>) -> impl Iterator<Item
     chunks.filter(is_exclusive).map(String::as_str).chain(EDITORS)
 }
 
-/// Returns true for a file of a module that few readers need.
-fn is_large_module(name: &str) -> bool {
-    let with_compiler = scenario::DIAGRAMS.map(modules::with_compiler);
-    let mut large =
-        with_compiler.iter().map(String::as_str).chain([modules::LAB, modules::CHALLENGE]);
-    large.any(|module| name.starts_with(module))
-}
-
 /// Returns the time at which a file that belongs to no translation is stored.
 fn when_stored_in_english(file: &str, build_folder: &str) -> Option<Stored> {
     if let Some(asset) = file.strip_prefix(build_folder) {
         return match asset.strip_prefix(modules::FOLDER) {
-            Some(name) if is_large_module(name) => Some(Stored::OnDemand),
+            // Only `try/` loads this module. A diagram's page may load any other.
+            Some(name) if name.starts_with(modules::CHALLENGE) => Some(Stored::OnDemand),
             Some(_) => Some(Stored::WithTheRest),
-            None if asset.starts_with("standalone/") => Some(Stored::OnDemand),
+            None if asset.starts_with("standalone/") => Some(Stored::WithTheRest),
             // A visited page needs these for its menus and dialogs, which load on demand.
             None if matches!(asset.rsplit_once('.'), Some((_, "js" | "css"))) => {
                 Some(Stored::AtInstallation)
@@ -207,15 +200,16 @@ mod tests {
             ("assets/new/page.js", Some(Stored::AtInstallation)),
             ("assets/new/modules/all_bg.wasm", Some(Stored::WithTheRest)),
             ("read/stills/1.svg", Some(Stored::WithTheRest)),
-            ("assets/new/modules/lab_bg.wasm", Some(Stored::OnDemand)),
-            ("assets/new/modules/cap-scenario_bg.wasm", Some(Stored::OnDemand)),
+            ("assets/new/modules/lab_bg.wasm", Some(Stored::WithTheRest)),
+            ("assets/new/modules/cap-scenario_bg.wasm", Some(Stored::WithTheRest)),
             ("cap/stills/inversion.svg", Some(Stored::OnDemand)),
             ("assets/new/modules/challenge_bg.wasm", Some(Stored::OnDemand)),
             ("zh-Hans/cap/index.html", Some(Stored::WithLanguage("zh-Hans"))),
             ("zh-Hans/read/stills/1.svg", Some(Stored::WithLanguage("zh-Hans"))),
             ("zh-Hans/incidents/a/stills/fix-1.svg", Some(Stored::WithLanguage("zh-Hans"))),
             ("assets/new/zh-Hans/cap.json", Some(Stored::WithLanguage("zh-Hans"))),
-            ("assets/new/zh-Hans/lab.json", Some(Stored::OnDemand)),
+            ("assets/new/zh-Hans/lab.json", Some(Stored::WithLanguage("zh-Hans"))),
+            ("assets/new/zh-Hans/challenge.json", Some(Stored::OnDemand)),
             ("zh-Hans/cap/stills/inversion.svg", Some(Stored::OnDemand)),
             ("assets/old/zh-Hans/cap.json", None),
             ("assets/old/page.js", None),

@@ -11,7 +11,7 @@ use suite::book::OPEN_FOLDS;
 use suite::browser::{Browser, Capability, Screen, Theme};
 
 /// The most bytes that the host may send for a first visit to the front page, after gzip.
-const FIRST_VISIT_LIMIT: usize = 1_200_000;
+const FIRST_VISIT_LIMIT: usize = 1_320_000;
 
 const NEEDS_CONNECTION: &str = "This page needs a connection the first time.";
 
@@ -187,6 +187,20 @@ fn after_a_visit_on_a_later_day_every_page_opens_without_a_network() {
                     stored.filter((ok) => !ok).length, images.length > 0]";
         assert_eq!(browser.run_async(failures, &[]), json!([0, 0, true]), "{page}");
     }
+    browser.open(&format!(
+        "{}{}",
+        host.url,
+        crate::scenario_sliders::link().replacen('?', "/?", 1)
+    ));
+    browser.wait_for("a figure", LIVE);
+    browser.press_named("Share");
+    browser.wait_for("the dialog", "return document.querySelector('dialog')?.open");
+    browser.press_named("PNG");
+    browser.wait_for(
+        "the picture",
+        "return document.querySelector('dialog').innerText.includes('Saved cap.png')",
+    );
+    assert_eq!(browser.run("return document.querySelector('.disconnected').hidden", &[]), true);
     browser.open(&format!("{}check/", host.url));
     browser.wait_for(
         "a checked history",

@@ -6,6 +6,8 @@ import { pageLanguage, site, trusted } from "../site/basics.js";
 export async function register() {
   const { serviceWorker } = navigator;
   const [registration] = await Promise.all([serviceWorker.register(trusted.createScriptURL(new URL("sw.js", site))), pageLanguage()]);
+  // A tool that blocks service workers may register none, and report no error.
+  if (!registration) return;
   /** @param {object} message */
   const send = (message) => registration.active?.postMessage(message);
   const showStatus = offerDownload((download) => send({ download }));

@@ -1,7 +1,9 @@
 // A worker: one object of a module, whose methods are called by message, in order.
 
 import { jobModule } from "./job-module.js";
+import { site } from "../site/addresses.js";
 import { MODULE_MISSING } from "../site/missing.js";
+import { isUnreachable, offlineReason } from "../site/release.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 /** @type {any} */
@@ -9,10 +11,10 @@ let job;
 /** @type {Promise<any> | undefined} the module's exports. All messages wait for this one promise, and so keep their order. */
 let loading;
 
-function missing(error) {
-  throw new Error(
-    tr("this feature needs the network on first use, and its code could not be loaded ({reason})", { reason: error.message }),
-  );
+/** @param {Error} error */
+async function missing(error) {
+  const reason = (await isUnreachable(site)) ? offlineReason() : tr("its code could not be loaded ({reason})", { reason: error.message });
+  throw new Error(reason, { cause: error });
 }
 
 // The page cannot see a worker's downloads, but needs them for offline use.
