@@ -144,6 +144,7 @@ mod tests {
             .render("oembed_frame.html", variables)
             .unwrap();
         assert!(frame.contains("src=\"a/?embed\""), "{frame}");
+        assert!(frame.contains("allow=\"clipboard-write\""), "{frame}");
         assert!(frame.contains("title=\"&lt;&quot;&amp;#x2f;'&gt;\""), "{frame}");
     }
 

@@ -23,6 +23,7 @@ fn the_iframe_fits_a_phone_and_may_open_the_full_page() {
     assert!((300.0..=f64::from(Screen::PHONE.width)).contains(&right), "{right}");
     let sandbox = reader.run("return [...document.querySelector('iframe').sandbox]", &[]);
     assert_eq!(sandbox, json!(["allow-scripts", "allow-popups", "allow-popups-to-escape-sandbox"]));
+    assert_eq!(reader.run("return document.querySelector('iframe').allow", &[]), "clipboard-write");
 }
 
 #[test]

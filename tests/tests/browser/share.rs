@@ -52,7 +52,7 @@ fn the_dialog_offers_links_and_embed_code() {
             format!("{base}cap/?v=2&mode=cp&seed=11&fp={fp}"),
             format!(
                 "<iframe src=\"{base}cap/?embed&amp;v=2&amp;mode=cp&amp;seed=11&amp;t=1.5&amp;fp={fp}\" \
-                 sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\" \
+                 sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\" allow=\"clipboard-write\" \
                  width=\"100%\" height=\"560\" style=\"max-width:700px;border:0\" title=\"CAP: what a partition forces\"></iframe>"
             ),
             format!("```bivalent\ncap?v=2&mode=cp&seed=11&t=1.5&fp={fp}\nlive-caption\n```"),

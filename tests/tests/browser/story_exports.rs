@@ -165,6 +165,28 @@ fn the_file_from_share_runs_from_a_disk() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn share_saves_a_run_without_a_story_and_offers_the_story_that_is_being_edited() {
+    let reader = Reader::without_motion("cap/?lat=120ms");
+    let hash = reader.run_hash();
+    reader.open_exports();
+    let html = String::from_utf8(reader.save_file("Save one offline file", "cap.html"));
+    reader.click("dialog h3 ~ button");
+    reader.wait_for_text(".editor", "The story has no step yet.");
+    reader.type_into(".capture textarea", "My first step.");
+    reader.press_named("Add this moment as a step");
+    reader.press_named("Share");
+    reader.wait_for_text("dialog", "Share this story");
+    let link = reader.run("return document.querySelector('dialog [aria-label=Link]').value", &[]);
+    assert!(link.to_string().contains("#story="), "{link}");
+
+    reader.open_from_disk("run.html", &html.expect("text"));
+    let caption = format!("{ROOT} return root?.querySelector('.authored')?.innerText");
+    assert!(reader.wait_for("the caption", &caption).to_string().contains("Client 2"));
+    assert_eq!(eval_on_figure(&reader, "figure.figure.call('hash')"), hash);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn both_files_perform_a_scenario() {
     let (mut story, link) = (story(), crate::scenario_sliders::link());
     story.steps.iter_mut().for_each(|step| link.clone_into(&mut step.link));

@@ -28,7 +28,7 @@ const nextTask = () =>
 /**
  * Makes the buttons with their progress message. An export is cancelled when they leave the screen.
  * @param {Figure} figure
- * @param {(() => Story) | null} story returns the story to export; without one, the run is animated
+ * @param {(() => Story) | null} story returns the story to export; without one, the run is exported
  * @returns {HTMLElement}
  */
 export function exportControls(figure, story) {
@@ -81,7 +81,7 @@ export function exportControls(figure, story) {
   const buttons = [
     offer(tr("Save a GIF"), "gif", ({ gif }) => gif(figure, story?.(), report)),
     video && offer(tr("Save a video"), video.split(/[/;]/)[1], ({ record }) => record(figure, story?.(), video, report)),
-    story && offer(tr("Save one offline file"), "html", ({ offlineFile }) => offlineFile(figure, story(), report)),
+    offer(tr("Save one offline file"), "html", ({ offlineFile }) => offlineFile(figure, story?.(), report)),
   ].filter(Boolean);
   const el = h("div.exports", {}, h("div.buttons", {}, ...buttons), h("div.progress", {}, h("p", {}, status, " ", progress), cancel));
   return el;

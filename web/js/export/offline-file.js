@@ -1,4 +1,4 @@
-// Saves a story as one HTML file that works offline. `bivalent story html` fills the same template,
+// Saves a story or a run as one HTML file that works offline. `bivalent story html` fills the same template,
 // and crates/site/src/standalone.rs describes its fields.
 
 import { compilerModule, showsText } from "../figure/scenario-text.js";
@@ -8,6 +8,7 @@ import { asset } from "../site/addresses.js";
 import { stepPictures } from "../story/pictures.js";
 import { storyHtml, withParamWords } from "../story/story-html.js";
 import { selectLanguage, tr } from "../i18n.js";
+import { Link } from "../link.js";
 
 /** @import { Figure } from "../figure/figure.js" */
 /** @import { Story } from "../story/story.js" */
@@ -15,11 +16,12 @@ import { selectLanguage, tr } from "../i18n.js";
 
 /**
  * @param {Figure} figure
- * @param {Story} story
+ * @param {Story | undefined} shown the story to save; without one, the run is saved
  * @param {Progress} progress
  * @returns {Promise<Blob>}
  */
-export async function offlineFile(figure, story, progress) {
+export async function offlineFile(figure, shown, progress) {
+  const story = shown ?? storyOfRun(figure);
   const { id } = figure.entry;
   const title = story.title || figure.entry.title;
   const choice = story.language ? { language: story.language, translation: story.translation } : figure.language?.choice;
@@ -51,6 +53,19 @@ export async function offlineFile(figure, story, progress) {
   const filled = await Promise.all(parts.map((part, index) => (index % 2 ? fill(part) : part)));
   await progress("");
   return new Blob(filled, { type: "text/html" });
+}
+
+/**
+ * Returns a story whose only step is the figure's present picture, with its result as the caption.
+ * @param {Figure} figure
+ * @returns {Story}
+ */
+function storyOfRun(figure) {
+  const { stage, moment, plain } = figure;
+  const link = String(stage.panes.portable(new Link(plain)));
+  const view = stage.view ? stage.tabs.idOf(stage.view) : undefined;
+  const { title, sentence } = figure.report.headline;
+  return { title: "", steps: [{ link, at: Math.round(moment), view, highlight: [], caption: sentence || title }] };
 }
 
 /**

@@ -5,6 +5,7 @@ import { defaultsToSketch } from "../element/attributes.js";
 import { packed } from "../figure/compression.js";
 import { button, h, permalink, placeKeys, show, text } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
+import { sharedStory } from "../story/shared-story.js";
 import { escaped, pageCode, partAttributes, storyBlock, storyHtml, withParamWords } from "../story/story-html.js";
 import { storyAddress } from "../story/story-link.js";
 import { tr } from "../i18n.js";
@@ -81,7 +82,7 @@ const ROWS_MAX = 4;
  * @returns {Promise<{ el: HTMLElement, story(): Story | null, address(): Promise<string> }>}
  */
 export async function linkSection(figure, closed) {
-  const { story: shown, storyStep } = figure.guide;
+  const { story: shown, step: storyStep } = sharedStory(figure);
   const status = h("p.hide", { role: "status" });
   const fields = labels().map((label) => new CopyField(label, status));
   const [link, start, element, ...others] = fields.map(({ el }) => el);
@@ -245,13 +246,13 @@ async function storySnippets(figure, story, step, base) {
 }
 
 /**
- * The frame fits its column even if the host removes its style. Its links open pages that are not sandboxed.
+ * The frame fits its column even if the host removes its style. Its links open pages that are not sandboxed, and it may copy a link.
  * @param {string} address
  * @param {string} title
  * @param {number} height
  */
 const iframe = (address, title, height) =>
-  `<iframe src="${escaped(address)}" sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox" width="100%" height="${height}" style="max-width:${IFRAME_WIDTH}px;border:0" title="${escaped(title)}"></iframe>`;
+  `<iframe src="${escaped(address)}" sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox" allow="clipboard-write" width="100%" height="${height}" style="max-width:${IFRAME_WIDTH}px;border:0" title="${escaped(title)}"></iframe>`;
 
 /**
  * A checkbox that points the links at this release's unchanging copy. A site without such a copy has none.

@@ -9,6 +9,7 @@ import { fold, linkSection } from "./share-links.js";
 import { save } from "../figure/save.js";
 import { button, h, permalink, text } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
+import { sharedStory } from "../story/shared-story.js";
 import { tr } from "../i18n.js";
 import { sentences } from "../sentences.js";
 
@@ -59,8 +60,8 @@ export async function share(figure) {
       dialog.close();
     });
   const scenario = figure.page && scenarioSection(new URL(`${figure.language?.folder ?? ""}write/`, figure.base));
-  const sections = [links.el, files && files.el, files && exportSection(figure), room, story, scenario, own, more].filter(Boolean);
-  const dialog = openDialog(host, figure.guide.story ? tr("Share this story") : tr("Share this run"), ...sections);
+  const sections = [links.el, story, files && files.el, files && exportSection(figure), room, scenario, own, more].filter(Boolean);
+  const dialog = openDialog(host, sharedStory(figure).story ? tr("Share this story") : tr("Share this run"), ...sections);
   dialog.classList.add("share");
   dialog.addEventListener("close", () => {
     closed.abort();
@@ -90,10 +91,10 @@ export async function styles(root) {
   }
 }
 
-/** Returns the section that exports the open story or the run as an animation, and the story as an offline file. */
+/** Returns the section that exports the open story or the run, as an animation or as an offline file. */
 function exportSection(figure) {
-  const { story } = figure.guide;
-  const title = story ? tr("Save the story for slides or offline use") : tr("Save the narrated run for slides");
+  const { story } = sharedStory(figure);
+  const title = story ? tr("Save the story for slides or offline use") : tr("Save the run for slides or offline use");
   return fold(title, exportControls(figure, story && (() => story)));
 }
 
@@ -260,9 +261,11 @@ const lectureSection = (present, showCode) =>
 
 /** @param {() => void} open opens the story editor */
 const storySection = (open) =>
-  fold(
-    tr("Your own story"),
-    h("p", {}, tr("Lead your readers through a run with your own steps, captions, names and questions.")),
+  h(
+    "section",
+    {},
+    h("h3", {}, tr("Your own story")),
+    h("p.about", {}, tr("Lead your readers through a run with your own steps, captions, names and questions.")),
     button(tr("Make a story"), open),
   );
 

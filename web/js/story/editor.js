@@ -3,6 +3,7 @@
 
 import { draftOf, emptyDraft, hasWork, namesIn, problemIn, readDraft, withNames, withoutNames } from "./draft.js";
 import { objectLabels } from "./object-labels.js";
+import { editedStories } from "./shared-story.js";
 import { relabel, stepCard } from "./step-card.js";
 import { namedStory, storyFile } from "./story-export.js";
 import { poFile } from "../language/po-file.js";
@@ -165,6 +166,7 @@ class Editor {
     figure.guide.el.after(this.bar);
     figure.guide.caption.count.before(this.resume);
     figure.root.querySelector(".plate")?.after(this.el);
+    editedStories.set(figure, () => (problemIn(this.draft) ? null : namedStory(this.draft, this.shorten)));
     mark("editor", true);
     this.setPreview(false);
     this.build();
@@ -173,6 +175,7 @@ class Editor {
 
   close() {
     this.until.abort();
+    editedStories.delete(this.figure);
     for (const el of [this.bar, this.resume, this.el]) el.remove();
     show(this.figure.guide.el, true);
     mark("editor", false);
