@@ -59,3 +59,15 @@ fn the_fifteen_figures_print_without_a_scroll() {
     assert_eq!(eval_on_figure(&browser, PRINTED), json!([]));
     assert_eq!(browser.console_errors(), [""; 0]);
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_browser_without_check_visibility_loads_an_unseen_figure_for_print() {
+    let page = "<script nonce=test>delete Element.prototype.checkVisibility</script>\
+        <p style='height:3000px'>Prose</p>\
+        <div hidden><bivalent-figure id=unshown bare src='modes?panes=summary&seed=1'></bivalent-figure></div>\
+        <bivalent-figure id=far bare src='modes?panes=summary&seed=2'></bivalent-figure>";
+    let browser = open_in_column(Screen::DESKTOP, page);
+    browser.wait_for("the unseen figure", "return far.figure?.working === false");
+    assert_eq!(browser.run("return unshown.figure", &[]), json!(null));
+}
