@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { afterEach, beforeEach, mock, test } from "node:test";
-import { currentAddress, dropCanonicalAddress, pushAddress, replaceAddress } from "../js/site/history.js";
+import { currentAddress, currentState, dropCanonicalAddress, pushAddress, replaceAddress } from "../js/site/history.js";
 
 /** @type {string[]} the kinds of the changes that have reached the browser */
 let changes;
@@ -57,6 +57,18 @@ test("a change builds on one that has yet to apply", () => {
   assert.deepEqual([location.hash, currentAddress().hash], ["", "#sweep"]);
   wait(400);
   assert.deepEqual([location.href, changes.at(-1)], ["https://example.org/page/?mode=cp#sweep", "push"]);
+});
+
+test("a new entry does not overtake the waiting change of the entry before it", () => {
+  exhaustBurst();
+  replaceAddress("?last", { isEdited: true });
+  assert.deepEqual(currentState(), { isEdited: true });
+  pushAddress("?next");
+  /** @type {unknown[]} */
+  let left = [];
+  history.pushState = () => (left = [location.search, history.state]);
+  wait(400);
+  assert.deepEqual(left, ["?last", { isEdited: true }]);
 });
 
 test("a waiting change does not overwrite an address to which the reader has moved", () => {

@@ -45,7 +45,7 @@ export function adjustParameter(figure, id, value, gesture) {
   notes?.tasks?.recordSetting(id);
   const isSubject = openSubject(figure, new Link("").with({ [id]: value }).query);
   let issue;
-  if (isSubject) replayExample(figure);
+  if (isSubject) replay.playToLinkedMoment();
   // A task is about the times of its own run.
   else if (notes?.tasks?.isActive) issue = setParameter(figure, id, value);
   else {
@@ -59,17 +59,6 @@ export function adjustParameter(figure, id, value, gesture) {
   }
   if (replay.isAllowed) notes?.edits.record({ ...before, isSubject });
   return issue;
-}
-
-/**
- * Replays the example that a choice has opened. Its run has no earlier one, so the replay shows the whole episode.
- * @param {Figure} figure
- */
-function replayExample({ replay, stage, still, playback }) {
-  if (!replay.isAllowed || stage.isTimeless || playback.linkedMoment == null) return;
-  playback.seek(playback.linkedMoment);
-  if (still) replay.offer();
-  else replay.playToResult();
 }
 
 /**

@@ -302,6 +302,10 @@ export class Controls {
     row.el.classList.toggle("wrong", Boolean(issue));
   }
 
+  get origin() {
+    return this.#origin;
+  }
+
   /**
    * Makes a run the origin, to which the controls return.
    * @param {number | null} moment the time at which that run opened, if it has one

@@ -1,10 +1,15 @@
-// Changes made in the picture or with a control: each can be undone, and one that is refused says why where the hand is.
+// The reader's work on a figure. Each change can be undone, and a refused change shows its reason in the picture.
+//
+// A *detour* is a guide, a task or an example, which replaces the reader's run. Its start is one more change that Undo
+// takes back, and a new entry of the browser's history. Leaving the detour returns to its *home*, where the reader was before.
 
 import { button, h, show, text } from "./shell.js";
+import { progressOf, restoreProgress, restoreSnapshot, snapshotOf } from "./snapshot.js";
 import { tr } from "../i18n.js";
 import { Link } from "../link.js";
 
 /** @import { SecondRun } from "./figure.js" */
+/** @import { Progress, Snapshot } from "./snapshot.js" */
 
 /**
  * The state before a change.
@@ -14,7 +19,17 @@ import { Link } from "../link.js";
  * @property {number} [moment] the playhead, if the change may have moved it to another result
  * @property {object} [gesture] the gesture with which the reader has changed a control
  * @property {boolean} [isSubject] true if the change has opened the example of another subject
+ * @property {Place} [place] the reader's place, if the change has replaced the whole run
  */
+
+/** @typedef {Snapshot & { isOwn: boolean, home: Place | null }} Place `isOwn` is true if the run is the reader's own. */
+
+/** @typedef {{ before: Edit[], after?: string, home: Place | null, progress: Progress }} Visit the state of an entry of the browser's history */
+
+/** @typedef {"guide" | "task" | "example"} Detour */
+
+/** The number of changes that can still be undone after a reload. Browsers limit the size of an entry's state. */
+const STORED_EDITS = 50;
 
 /** How long a refusal stands, in milliseconds. */
 const REFUSED = 6000;
@@ -25,6 +40,8 @@ export class Edits {
   /** @type {string | undefined} the link after the latest */
   after;
   timer = 0;
+  /** @type {Place | null} */
+  #home = null;
 
   /** @param {import("./figure.js").Figure} figure */
   constructor(figure) {
@@ -54,8 +71,7 @@ export class Edits {
   record(edit) {
     const { plain } = this.figure;
     if (edit.link === plain) return;
-    // Undo does not lead back beyond another change, such as the opening of an example.
-    if (edit.link !== this.after) this.before = [];
+    this.before = this.#leadingTo(edit.link);
     const last = this.before.at(-1);
     if (!edit.gesture || edit.gesture !== last?.gesture) this.before.push(edit);
     else if (last.link === plain) this.before.pop();
@@ -63,8 +79,105 @@ export class Edits {
     this.show();
   }
 
+  /**
+   * Returns the changes that can be undone in a run. Undo skips the edits that an author's step or a reset has overtaken.
+   * @param {string} link
+   */
+  #leadingTo(link) {
+    return link === this.after ? this.before : this.before.slice(0, this.before.findLastIndex(({ place }) => place) + 1);
+  }
+
   get #canUndo() {
-    return this.before.length > 0 && this.after === this.figure.plain;
+    return this.#leadingTo(this.figure.plain).length > 0;
+  }
+
+  /** True if the reader has changed the run since it was opened. */
+  get #isEdited() {
+    const last = this.#leadingTo(this.figure.plain).at(-1);
+    return Boolean(last && !last.place);
+  }
+
+  get #isInDetour() {
+    return this.figure.guide.isFramed || Boolean(this.figure.notes?.tasks?.isActive);
+  }
+
+  /** True unless the run is that of an example, a step or a task. A link that the reader has followed counts as their own. */
+  get #isOwn() {
+    const { guide, controls, page, plain } = this.figure;
+    if (this.#isInDetour) return plain !== controls.origin.link;
+    return !guide.active && (this.#isEdited || (page && !guide.isPaused));
+  }
+
+  /** @returns {Place} */
+  get #place() {
+    const home = this.#isInDetour || this.figure.guide.isPaused ? this.#home : null;
+    return { ...snapshotOf(this.figure), isOwn: this.#isOwn, home };
+  }
+
+  /** True if leaving the detour returns to a run of the reader's own. */
+  get hasOwnHome() {
+    return Boolean(this.#home?.isOwn);
+  }
+
+  /** Lets Undo return to the reader's run, which is about to be replaced. */
+  keep() {
+    const { plain, page, replay } = this.figure;
+    if (!(page || replay.isAllowed) || !(this.#isEdited || this.#isOwn)) return;
+    replay.skip();
+    const [before, place] = [this.#leadingTo(plain), this.#place];
+    this.before = before.at(-1)?.place?.link === place.link ? before : [...before, { link: plain, place }];
+    this.show();
+  }
+
+  /**
+   * Prepares for a detour.
+   * @param {Detour} detour
+   * @param {string} [link] the link that it opens, if that is known
+   */
+  depart(detour, link) {
+    const { guide, notes, replay, addressBar } = this.figure;
+    replay.skip();
+    const place = this.#place;
+    addressBar?.push(link);
+    this.keep();
+    // The guide leads into the tasks, and both have one home. The work on a task is itself the home of a guide.
+    const isHome = notes?.tasks?.isActive ? place.isOwn : !guide.isFramed && (place.isOwn || !guide.isPaused);
+    if (isHome) this.#home = place;
+    if (detour === "task" && this.#home?.progress.task) this.#home = this.#home.home;
+    if (detour === "example" && !this.hasOwnHome) this.#home = null;
+  }
+
+  /** Leaves the detour for its home. Returns false if it has none, as when a link has opened it. */
+  returnHome() {
+    const [figure, home] = [this.figure, this.#home];
+    if (!home) return false;
+    figure.addressBar?.push();
+    this.keep();
+    // A detour without any work leaves nothing to undo.
+    this.before = this.#leadingTo(figure.plain);
+    if (this.before.at(-1)?.place?.link === home.link) this.before.pop();
+    this.#restore(home);
+    if (home.isOwn) figure.status(tr("Your run is restored."));
+    else figure.guide.resumeOpening();
+    return true;
+  }
+
+  /** @param {Place} place */
+  #restore(place) {
+    restoreSnapshot(this.figure, place);
+    [this.after, this.#home] = [this.figure.plain, place.home];
+  }
+
+  /** @returns {Visit} */
+  get visit() {
+    return { before: this.before.slice(-STORED_EDITS), after: this.after, home: this.#home, progress: progressOf(this.figure) };
+  }
+
+  /** @param {Visit} visit the state of the history's entry whose link the figure has opened */
+  resume({ before, after, home, progress }) {
+    [this.before, this.after, this.#home] = [[...before], after, home];
+    restoreProgress(this.figure, progress);
+    this.show();
   }
 
   show() {
@@ -75,12 +188,14 @@ export class Edits {
 
   undo() {
     const { figure } = this;
-    const edit = this.#canUndo && this.before.pop();
+    this.before = this.#leadingTo(figure.plain);
+    const edit = this.before.pop();
     if (!edit) return;
     figure.replay.skip();
-    const { link, second, gesture, isSubject, moment = figure.moment } = edit;
+    const { link, second, gesture, isSubject, place, moment = figure.moment } = edit;
     this.after = link;
-    if (isSubject) figure.open(new Link(link).with({ t: moment / 1e6, ...figure.stage.viewKeys() }), true);
+    if (place) this.#restore(place);
+    else if (isSubject) figure.open(new Link(link).with({ t: moment / 1e6, ...figure.stage.viewKeys() }), true);
     else if (figure.load(link, second)) {
       figure.call("check_scenario");
       figure.stage.frame();

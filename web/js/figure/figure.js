@@ -70,7 +70,7 @@ export class Figure extends EventTarget {
   #player = null;
   #plain = "";
   #touched = false;
-  /** @type {{ question: string, close: () => void } | null} `question` is empty if links do not record the answer */
+  /** @type {{ question: string, close: () => void } | null} `question` is the value of the link key `why` */
   #asked = null;
   /** @type {import("./notes.js").Notes | null} */
   #notes = null;
@@ -315,7 +315,8 @@ export class Figure extends EventTarget {
     openPlayback(this);
     this.known();
     this.asked?.close();
-    if (opened.has("why")) this.later("why", opened.get("why"));
+    if (opened.get("why") === "result") this.later("reason", true);
+    else if (opened.has("why")) this.later("why", opened.get("why"));
     this.voice.hush();
     this.controls.setOrigin(this.playback.linkedMoment);
     this.notes?.showDeeds(this.call("interventions"));
@@ -386,7 +387,7 @@ export class Figure extends EventTarget {
   /** The link to this run that people keep. With the moment, it also names the question that is answered. */
   link(moment) {
     const link = this.replay.linkToResult(this.call("short_link", moment));
-    return link && moment && this.asked?.question ? String(new Link(link).with({ why: this.asked.question })) : link;
+    return link && moment && this.asked ? String(new Link(link).with({ why: this.asked.question })) : link;
   }
 
   /** The absolute address of a link, in the figure's language if the site has pages in it. */
@@ -488,9 +489,13 @@ export class Figure extends EventTarget {
     return deeds;
   }
 
-  /** @param {string | Link} link a link that the reader follows @param {boolean} [scroll] false to leave the page where it is */
-  openLink(link, scroll = true) {
-    this.addressBar?.push(String(link));
+  /**
+   * @param {string | Link} link a link that the reader follows
+   * @param {import("./edits.js").Detour} [detour]
+   * @param {boolean} [scroll] false to leave the page where it is
+   */
+  openLink(link, detour = "example", scroll = true) {
+    this.notes?.edits.depart(detour, String(link));
     this.markTouched();
     this.open(link);
     if (scroll) this.root.scrollIntoView({ block: "start", behavior: this.still ? "auto" : "smooth" });

@@ -25,7 +25,7 @@ export class GuideFrame {
     this.#figure = figure;
     this.#row = new StepRow(
       (index) => guide.goTo(index),
-      () => guide.leave(),
+      (keepsExample) => guide.leave(keepsExample),
     );
     const resetStep = () => {
       guide.caption.focusMainButton();
@@ -48,7 +48,7 @@ export class GuideFrame {
     const step = isFramed ? example?.steps[index] : undefined;
     if (step !== this.#arranged) this.#arrange(step);
     if (!step || !example) return;
-    this.#row.show(example, index);
+    this.#row.show(example, index, Boolean(this.#figure.notes?.edits.hasOwnHome));
     // A guide without names was written for a page with its side panel, so any of its steps may rely on the result.
     show(this.#result, !active || !step.title || step.highlight.includes("result"));
     show(this.#reset, !active);

@@ -94,6 +94,11 @@ export class Guide {
     return this.active && this.#index > OPENING;
   }
 
+  /** True if the reader has interrupted a step, which the main button then resumes. */
+  get isPaused() {
+    return this.#index > OPENING && this.#phase === "paused";
+  }
+
   /** True while the reader is in a step that has a page's frame, even after a change of its run. */
   get isFramed() {
     return this.#phase !== "paused" && this.#hasFrame(this.#index);
@@ -279,6 +284,7 @@ export class Guide {
     const step = this.#steps[index];
     if (!step) return;
     const [wasFramed, isFramed] = [this.isFramed, this.#hasFrame(index)];
+    if (step.link !== figure.plain && !this.story) figure.notes?.edits.keep();
     if (isFramed) this.#frame?.fadeTo(step);
     // Opening another run ends the current step.
     this.#phase = wasFramed && isFramed ? "changed" : "paused";
@@ -315,7 +321,8 @@ export class Guide {
     const [index, following] = [this.#index + 1, this.#following];
     if (this.isFramed && this.isAsking) return this.predict("");
     if (this.isFramed) return this.#steps[index] ? this.goTo(index) : figure.notes?.tasks?.startNext();
-    if (this.#index > OPENING && !this.active) return this.goTo(this.#index);
+    if (!this.guiding && !this.story) figure.notes?.edits.depart("guide");
+    if (this.isPaused) return this.goTo(this.#index);
     if (this.#index === OPENING || !this.#steps[index]) return this.#startSteps();
     if (following && !figure.still && !figure.playing) this.#playInto(index);
     else this.goTo(index);
@@ -370,10 +377,16 @@ export class Guide {
     if (question && answer) this.#figure.emit("answer", { step, question: question.text, answer, correct: answer === question.correct });
   }
 
-  /** Returns from a framed step to the example's opening. */
-  leave() {
+  /** @param {readonly string[]} predictions the answers that the reader has given earlier in the open example */
+  restorePredictions(predictions) {
+    this.#predictions = [...predictions];
+    this.#render();
+  }
+
+  /** @param {boolean} [keepsExample] true to leave a framed step for the example's opening, and not for the run before the guide */
+  leave(keepsExample = false) {
     this.#frame?.fadeTo();
-    this.goTo(OPENING);
+    if (keepsExample || !this.#figure.notes?.edits.returnHome()) this.goTo(OPENING);
     this.caption.focusMainButton();
   }
 

@@ -18,7 +18,7 @@ export class HeadlineBox {
   #hasReason = false;
 
   /**
-   * @param {(verdict: string | undefined) => void} explain explains the result, given the id of its verdict
+   * @param {() => void} explain explains the result
    * @param {(cure: Cure) => void} apply changes the settings as a cure says
    */
   constructor(explain, apply) {
@@ -33,7 +33,7 @@ export class HeadlineBox {
     this.sentence = h("span");
     /** The same sentence under the picture. It can appear there without moving a control. */
     this.summary = h("p.summary");
-    this.why = button(tr("Why?"), () => explain(this.verdict), null, "button.link");
+    this.why = button(tr("Why?"), () => explain(), null, "button.link");
     this.why.hidden = true;
     this.el = h(
       "div.headline",

@@ -270,7 +270,8 @@ const fold = (title, ...content) => h("details.fold", {}, h("summary", {}, title
  * @param {number} index
  */
 function removeIntervention(figure, index) {
-  const now = figure.moment;
+  const [before, second, now] = [figure.plain, figure.secondRun, figure.moment];
   figure.call("forget", index);
   figure.rerun(now);
+  figure.notes?.edits.record({ link: before, second });
 }

@@ -20,6 +20,14 @@ export class Origin {
     this.#moment = moment;
   }
 
+  get link() {
+    return this.#link;
+  }
+
+  get moment() {
+    return this.#moment;
+  }
+
   /**
    * Returns true if a setting differs from the origin's.
    * @param {Value[]} values the current settings, in the schema's order
@@ -45,6 +53,7 @@ export class Origin {
    */
   restore(figure) {
     const { guide } = figure;
+    figure.notes?.edits.keep();
     figure.notice.showLimit(null);
     // Showing a step would end a task, and would pause a figure that repeats.
     const isStep = guide.example?.steps[guide.index]?.link === this.#link && !figure.notes?.tasks?.isActive && !figure.cycle;

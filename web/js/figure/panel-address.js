@@ -1,13 +1,13 @@
 // Records the open panel in the page's address, so that a link leads to it.
 
-import { currentAddress, currentPanel, fragment, replaceAddress } from "./shell.js";
+import { currentAddress, currentPanel, currentState, fragment, replaceAddress } from "./shell.js";
 import { Link } from "../link.js";
 
 /**
  * Names a panel in the page's address, or none for "".
  * @param {string} panel
  */
-export const setPanel = (panel) => replaceAddress(location.pathname + currentAddress().search + fragment(panel));
+export const setPanel = (panel) => replaceAddress(location.pathname + currentAddress().search + fragment(panel), currentState());
 
 /**
  * Calls a function with the panel that the address names, now and whenever the reader follows a link within the page.

@@ -37,7 +37,7 @@ export class Panel {
     this.chips = h("div.chips", { role: "group", "aria-label": tr("Verdicts") });
     this.metrics = h("tbody");
     this.headline = new HeadlineBox(
-      (id) => figure.later("reason", id),
+      () => figure.later("reason"),
       ({ settings }) => settings.forEach(([id, value]) => adjustParameter(figure, id, value, settings)),
     );
     this.el = section(tr("All checks"), this.chips, h("table", {}, h("caption.hide", {}, tr("Metrics")), this.metrics));

@@ -89,6 +89,15 @@ export class Replay {
     this.#request(duration, isRequested);
   }
 
+  /** Replays a run that was just opened. It has no earlier run, so the replay shows the whole episode. */
+  playToLinkedMoment() {
+    const { stage, still, playback } = this.#figure;
+    if (!this.isAllowed || stage.isTimeless || playback.linkedMoment == null) return;
+    playback.seek(playback.linkedMoment);
+    if (still) this.offer();
+    else this.playToResult();
+  }
+
   /**
    * Plays a guide's step up to the present moment, and pauses there. It skips no event, because its caption is not narrated.
    * @param {() => number} start returns the time from which to play, once the run is computed

@@ -68,10 +68,11 @@ export class Results {
       this.#explain(report);
       this.#showEffects(report);
       notes?.colors.show(report.values ?? []);
-      notes?.tasks?.follow(report);
       transport.moments.showPartitions(report.marks);
       figure.changed();
     }
+    // A task may have begun since the last new report.
+    notes?.tasks?.follow(this.#report);
     // A replay may have ended since the last new report.
     panel.announce();
     transport.moments.showComputed(figure.call("computed"));

@@ -24,9 +24,14 @@ export class TaskBar {
 
   /**
    * @param {Task[]} tasks
-   * @param {{ start: (task: Task) => void, restart: () => void, next: () => void, reset: () => void, leave: () => void }} actions
+   * @param {{ start: (task: Task) => void, restart: () => void, replay: () => void, next: () => void, reset: () => void, leave: () => void }} actions
    */
-  constructor(tasks, { start, restart, next, reset, leave }) {
+  constructor(tasks, { start, restart, replay, next, reset, leave }) {
+    this.#replay.addEventListener("click", (/** @type {MouseEvent} */ event) => {
+      if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+      event.preventDefault();
+      replay();
+    });
     this.#restart = button(tr("Restart the task"), restart);
     this.#next = button(tr("Start the next task"), next, null, "button.go");
     this.#reset = button(tr("Reset the tasks"), reset, null, "button.link");

@@ -14,9 +14,11 @@ import { Link } from "../link.js";
 /**
  * A task that the reader has started, with the settings, the interventions and the time of its first scene.
  * `adjusted` holds the parameters whose controls the reader has used, and `followed` is the link to
- * the last run whose consequence was shown.
- * @typedef {{ task: Task, values: Value[], interventions: Intervened[], adjusted: Set<string>, from: number, followed: string, isCompleted: boolean }} Attempt
+ * the last run whose consequence was shown. `changes` describes the solution, once the task is completed.
+ * @typedef {{ task: Task, values: Value[], interventions: Intervened[], adjusted: Set<string>, from: number, followed: string, changes?: string[] }} Attempt
  */
+
+/** @typedef {{ adjusted: string[], changes?: string[] }} TaskState the part of an attempt that its link does not hold */
 
 /** The most changes that a success message lists. */
 const LISTED_CHANGES = 6;
@@ -42,13 +44,14 @@ export class Tasks {
     this.#bar = new TaskBar(tasks, {
       start: (task) => this.#start(task),
       restart: () => this.#attempt && this.#start(this.#attempt.task),
+      replay: () => this.#replaySolution(),
       next: () => this.startNext(),
       reset: () => {
         this.#progress.reset();
         this.#showProgress();
       },
       leave: () => {
-        this.leave();
+        if (!figure.notes?.edits.returnHome()) this.leave();
         this.#opener.focus({ preventScroll: true });
       },
     });
@@ -69,6 +72,33 @@ export class Tasks {
     return this.#attempt?.task.id;
   }
 
+  /** @returns {TaskState | undefined} */
+  get state() {
+    return this.#attempt ? { adjusted: [...this.#attempt.adjusted], changes: this.#attempt.changes } : undefined;
+  }
+
+  /** @param {TaskState} state the earlier state of the task that the figure's link has resumed */
+  restoreState({ adjusted, changes }) {
+    if (!this.#attempt) return;
+    Object.assign(this.#attempt, { adjusted: new Set(adjusted), changes });
+    if (changes) this.#bar.showSuccess(this.#attempt.task, changes);
+    this.#showProgress();
+  }
+
+  /** The link to the reader's stored solution of the current task, if there is one. */
+  get #solution() {
+    const id = this.currentId;
+    const query = id && this.#progress.solution(id);
+    return query ? Link.stored(Link.of(this.#figure.entry.id, query)).with({ task: id }) : undefined;
+  }
+
+  #replaySolution() {
+    const [figure, solution] = [this.#figure, this.#solution];
+    if (!solution) return;
+    figure.openLink(solution, "task", figure.root.getBoundingClientRect().top < 0);
+    figure.replay.playToLinkedMoment();
+  }
+
   /** The first task that is not completed, looking after the current task first. */
   get #nextTask() {
     const { completed } = this.#progress;
@@ -84,7 +114,7 @@ export class Tasks {
   /** @param {Task} task */
   #start(task) {
     const figure = this.#figure;
-    figure.openLink(this.#firstScene(task), figure.root.getBoundingClientRect().top < 0);
+    figure.openLink(this.#firstScene(task), "task", figure.root.getBoundingClientRect().top < 0);
     this.#begin(task);
     this.#bar.el.focus({ preventScroll: true });
   }
@@ -117,7 +147,7 @@ export class Tasks {
     const [values, interventions] = [first.values(), first.interventions()];
     figure.controls.setOrigin(time == null ? null : from, first);
     first.free();
-    this.#attempt = { task, values, interventions, adjusted: new Set(), from, followed: figure.plain, isCompleted: false };
+    this.#attempt = { task, values, interventions, adjusted: new Set(), from, followed: figure.plain };
     this.#bar.showGoal(task);
     this.#showProgress();
     figure.guide.caption.markTerms(this.#bar.el);
@@ -141,12 +171,11 @@ export class Tasks {
   /** @param {Report} report the results at the playhead, which may complete the current task */
   follow(report) {
     const [figure, attempt] = [this.#figure, this.#attempt];
-    if (!attempt || attempt.isCompleted || !report.tasks.some(([id, done]) => done && id === attempt.task.id)) return;
-    attempt.isCompleted = true;
+    if (!attempt || attempt.changes || !report.tasks.some(([id, done]) => done && id === attempt.task.id)) return;
+    const changes = (attempt.changes = this.#changes(attempt));
     // The solution in a link may be another reader's.
     const isLinked = figure.opened.has("task") && !figure.isChanged && figure.playback.linkedMoment != null;
     if (!isLinked) this.#progress.complete(attempt.task.id, new Link(permalink(figure, true)).search);
-    const changes = this.#changes(attempt);
     figure.controls.free(() => {
       if (this.#attempt === attempt) this.#bar.showSuccess(attempt.task, changes);
       this.#showProgress();
@@ -156,7 +185,7 @@ export class Tasks {
   /** Plays a run that the reader has changed until it completes the task, or else until a new setting has an effect. */
   #showConsequence() {
     const [figure, attempt] = [this.#figure, this.#attempt];
-    if (!attempt || attempt.isCompleted || attempt.followed === figure.plain || figure.working) return;
+    if (!attempt || attempt.changes || attempt.followed === figure.plain || figure.working) return;
     attempt.followed = figure.plain;
     const { playback, stage, entry } = figure;
     // An intervention plays to its own consequence. A run that counts steps waits for the reader's next move.
@@ -201,9 +230,8 @@ export class Tasks {
   #showProgress() {
     const figure = this.#figure;
     const { completed } = this.#progress;
-    const current = this.#attempt?.task;
-    const query = current && this.#progress.solution(current.id);
-    this.#bar.showProgress(completed, current, query ? figure.address(Link.stored(Link.of(figure.entry.id, query))) : "");
+    const solution = this.#solution;
+    this.#bar.showProgress(completed, this.#attempt?.task, solution ? figure.address(solution) : "");
     const [done, all] = [this.#tasks.filter(({ id }) => completed.has(id)).length, this.#tasks.length];
     const label = done
       ? tr(["{done} of {count} task done", "{done} of {count} tasks done"], { done, count: all })

@@ -46,6 +46,7 @@ export async function loadTexts(figure, opening) {
   figure.notes?.showLesson(texts);
   if (!opening) return texts;
   if (!figure.guide.isScripted) figure.guide.recognize();
+  figure.addressBar?.resume();
   figure.anew();
   return texts;
 }

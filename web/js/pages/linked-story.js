@@ -1,7 +1,7 @@
 // The story in the address of a diagram's page.
 
 import { lateStyles } from "../figure/late-styles.js";
-import { currentAddress, currentPanel, fragment, later, replaceAddress, storyIn, text } from "../figure/shell.js";
+import { currentAddress, currentPanel, currentState, fragment, later, replaceAddress, storyIn, text } from "../figure/shell.js";
 import { protectedText } from "../story/byline.js";
 import { linkedChoice, linkedStory, openLinkedStory } from "../story/story.js";
 import { needsOwnPage, showOwnPage } from "./story-page.js";
@@ -67,10 +67,12 @@ export async function linked(figure) {
   };
   const open = async () => {
     story = null;
+    const predictions = currentState()?.progress.predictions;
     // A figure keeps the language with which it was created.
     if (storyIn(location.hash) && (await needsOtherLanguage())) return location.reload();
     await lateStyles();
     if (await openLinkedStory(figure, location.hash)) story = figure.guide.story;
+    if (story && predictions) figure.guide.restorePredictions(predictions);
     showTitle();
   };
   figure.addEventListener("story", showTitle);
@@ -85,5 +87,5 @@ export async function linked(figure) {
  */
 function setStep(step) {
   const story = storyIn(currentAddress().hash);
-  if (story && story.step !== step) replaceAddress(fragment(currentPanel(), undefined, { ...story, step }));
+  if (story && story.step !== step) replaceAddress(fragment(currentPanel(), undefined, { ...story, step }), currentState());
 }

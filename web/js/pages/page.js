@@ -3,6 +3,7 @@
 import {
   addressedLink,
   carriesText,
+  currentState,
   Figure,
   h,
   isSupportedBrowser,
@@ -10,6 +11,7 @@ import {
   later,
   module,
   pageLanguage,
+  recoverAddress,
   replaceAddress,
   shortcutOf,
   stored,
@@ -35,7 +37,8 @@ const live = part("figure");
 const poster = live.querySelector("picture");
 
 if (page) {
-  const repairAddress = () => replaceAddress(location.pathname + restored(location));
+  recoverAddress();
+  const repairAddress = () => replaceAddress(location.pathname + restored(location), currentState());
   repairAddress();
   // A link that changes only the fragment does not load the page again. This event precedes its `hashchange`.
   addEventListener("popstate", repairAddress);
