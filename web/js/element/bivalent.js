@@ -5,6 +5,7 @@ import { applyLayoutClasses, applyName, applyTheme, followSurroundings } from ".
 import { ATTRIBUTES, hasTwoFigures, isBare, isOn, isSmall, PARTS, SHARED, sourceOf, viewOf } from "./attributes.js";
 import { setClock, takeLead } from "./clock.js";
 import { containDrags } from "./drag-boundary.js";
+import { storedExercise } from "./exercise.js";
 import { followAddress } from "./figure-address.js";
 import { makeFooter } from "./footer.js";
 import { holdHeight } from "./height-hold.js";
@@ -241,7 +242,9 @@ class BivalentFigure extends HTMLElement {
 
   /** Loads a figure that has no image to print, because printing cannot wait for a download. */
   async #loadForPrint() {
-    if (this.#placeholder.hasPicture || !this.checkVisibility?.() || !this.getAttribute("src")) return;
+    // Safari has `checkVisibility` only since 17.4.
+    const isDisplayed = this.checkVisibility?.() ?? this.getClientRects().length > 0;
+    if (this.#placeholder.hasPicture || !isDisplayed || !this.getAttribute("src")) return;
     await this.#start(true);
     // After a failure, the figure tries again when it comes near the window.
     if (!this.#starting && this.isConnected) this.#visibility.observe(this);
@@ -286,7 +289,7 @@ class BivalentFigure extends HTMLElement {
   /** @param {boolean} holds @returns {Promise<Figure | null>} */
   async #load(holds) {
     const generation = this.#generation;
-    const saved = this.#saved?.link;
+    const saved = (this.#saved ??= storedExercise(this))?.link;
     let loaded, comparison, sources;
     this.#translationJson = translationJson(this);
     this.#useLanguage();

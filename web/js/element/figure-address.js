@@ -79,6 +79,9 @@ export function addressOf(figure, source) {
 /** The request in the page's address, until its figure has appeared. */
 let request = requestIn(globalThis.location?.href ?? "");
 
+/** @type {WeakSet<Element>} the element that has its settings from the page's address */
+export const addressed = new WeakSet();
+
 /**
  * Scrolls to an element and applies the reader's settings, if the page's address names it.
  * @param {HTMLElement & { start: () => Promise<Figure | null> }} el
@@ -87,6 +90,7 @@ export async function followAddress(el) {
   if (!request || request.name !== nameOf(el)) return;
   const { run, settings } = request;
   request = null;
+  if (settings.length) addressed.add(el);
   for (let fold = el.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) fold.open = true;
   // An anchor takes precedence, and so does the position that the browser restores after a reload.
   const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));

@@ -2,6 +2,7 @@
 // The *author's run* is that of the current step, or else that of the element's link.
 
 import { Announcement } from "./announcement.js";
+import { storeExercise } from "./exercise.js";
 import { accountOf, ofRuns, outcomeOf, OUTDATED, updateCaption } from "./live-caption.js";
 import { NAME } from "./loading.js";
 import { lineIcon, make } from "./markup.js";
@@ -98,10 +99,12 @@ export class Reset {
     this.button.toggleAttribute("hidden", !isChanged && !hasFocus);
     const isNew = isChanged !== this.#showsChange;
     this.#showsChange = isChanged;
+    if (isNew && !isChanged) storeExercise(figure, false);
     if (isNew) this.button.ariaDisabled = String(!isChanged);
     if (!isChanged && !figure.report.scenario?.failsAsWritten) return void ((isNew || this.#account) && this.#showAccount(null));
     const run = `${figure.plain} ${figure.call("partner_link")} ${figure.working}`;
     if (run === this.#accounted) return;
+    if (isChanged) storeExercise(figure, true);
     figure.useLanguage();
     if (isReported && !figure.loop.isRunPending) this.#showAccount(accountOf(figure, this.#owner), run);
     // A figure in view reports in a moment, and its caption must not flicker until then.
