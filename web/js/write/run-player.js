@@ -64,7 +64,8 @@ export class RunPlayer {
   #conclusion = "";
   /** @type {CompiledLine | undefined} */
   #line;
-  #isOutdated = false;
+  /** The caption of a run that belongs to an earlier text, or "". */
+  #outdated = "";
   #request = 0;
   #onMove;
 
@@ -140,10 +141,10 @@ export class RunPlayer {
     this.#showTime(outcome ?? this.#end);
   }
 
-  /** @param {boolean} isOutdated true if the run belongs to an earlier text, which the caption then says */
-  setOutdated(isOutdated) {
-    this.#isOutdated = isOutdated;
-    part("picture").classList.toggle("outdated", isOutdated);
+  /** @param {string} caption says why the run belongs to an earlier text, or is empty if it does not */
+  setOutdated(caption) {
+    this.#outdated = caption;
+    part("picture").classList.toggle("outdated", Boolean(caption));
     this.#showCaption();
   }
 
@@ -222,8 +223,7 @@ export class RunPlayer {
 
   /** Narrates the playhead. At the end of the run, it sums up the highlighted line, or else the whole run. */
   #showCaption() {
-    if (this.#isOutdated && this.#run)
-      return text(part("caption"), tr("The picture shows an earlier text, because this one has an error."));
+    if (this.#outdated && this.#run) return text(part("caption"), this.#outdated);
     const [cues, line, time] = [this.#run?.cues ?? [], this.#line, this.moment];
     const summary = (line && line.startUs < line.endUs && sentenceFor(cues, line.startUs, line.endUs)) || this.#conclusion;
     text(part("caption"), time >= this.#end ? summary : (cues.findLast(({ at }) => at <= time)?.text ?? ""));

@@ -24,6 +24,9 @@ const DRAFT_KEY = "bivalent-scenario-2";
 /** Most lines are invalid while they are typed, so an error waits for a pause of this many milliseconds. */
 const ERROR_DELAY = 600;
 
+/** The time after which the results of an earlier text are withdrawn, in milliseconds. A quick compilation does not flicker. */
+const OUTDATED_DELAY = 200;
+
 await pageLanguage();
 
 const { diagrams, examples, keywords } = JSON.parse(part("desk").dataset.content);
@@ -45,7 +48,7 @@ let pictured = "";
 let revision = 0;
 /** Resolves when the latest text is compiled and drawn. */
 let updating = Promise.resolve();
-let errorTimer = 0;
+let [errorTimer, outdatedTimer] = [0, 0];
 /** The line under the mouse, and the line that the cursor, a tap or the playhead chose last. 0 stands for none. */
 let [hovered, chosen] = [0, 0];
 
@@ -96,6 +99,7 @@ function update(run) {
   const own = ++revision;
   [savedRun, result] = [run, { lines: [] }];
   clearTimeout(errorTimer);
+  outdatedTimer ||= setTimeout(withdrawResults, OUTDATED_DELAY);
   show(part("link-problem"), false);
   part("picture").setAttribute("aria-busy", true);
   highlight();
@@ -104,6 +108,14 @@ function update(run) {
     const next = isCurrent() && (await compileAndDraw(isCurrent).catch(failure));
     if (next && isCurrent()) showResult(next);
   });
+}
+
+function withdrawResults() {
+  player.setOutdated(tr("The picture shows an earlier text, because this one is still being compiled."));
+  player.highlight(undefined);
+  markResults(editor.view, []);
+  editor.warn([]);
+  showResults([], []);
 }
 
 /** @param {Error} error @returns {Result} */
@@ -138,11 +150,13 @@ async function compileAndDraw(isCurrent) {
 /** @param {Result} next */
 function showResult(next) {
   result = next;
+  clearTimeout(outdatedTimer);
+  outdatedTimer = 0;
   part("picture").setAttribute("aria-busy", false);
   part("waiting")?.remove();
   const { error, lines, warnings = [], isSavedRun } = next;
   if (error) return void (errorTimer = setTimeout(reportError, editor.view.hasFocus ? ERROR_DELAY : 0, error));
-  player.setOutdated(false);
+  player.setOutdated("");
   markResults(editor.view, lines);
   editor.warn(warnings.map(({ line }) => line));
   if (isSavedRun) showSavedRunNote();
@@ -152,7 +166,7 @@ function showResult(next) {
 
 /** @param {ScenarioError} error */
 function reportError(error) {
-  player.setOutdated(true);
+  player.setOutdated(tr("The picture shows an earlier text, because this one has an error."));
   player.highlight(undefined);
   markResults(editor.view, []);
   editor.warn(error.warnings.map(({ line }) => line));
