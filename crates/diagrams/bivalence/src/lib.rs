@@ -134,5 +134,7 @@ pub static ENTRY: Entry = Entry {
     gesture: Gesture::Pan,
     causal: &["m", "p", "turn"],
     faults: &[FaultSetting::new(FaultKind::ScheduledCrashes, "crashed", "none")],
+    // In the other games, each choice decides how far the run continues.
+    lengths: &["rounds"],
     ..base_entry!(Entry::of::<parts::Protocols>("bivalence", 2))
 };

@@ -64,6 +64,7 @@ pub static ENTRY: Entry = Entry {
     retired: &[Retired::view("cluster", "trade-off"), Retired::view("history", "trade-off")],
     legend: &FULL_LEGEND,
     faults: &[figure::FaultSetting::LOSS],
+    lengths: &["least"],
     ..base_entry!(cluster::entry::<diagram::EvidenceCost>("evidence-cost", 13))
 };
 

@@ -109,6 +109,7 @@ pub static ENTRY: Entry = Entry {
         FaultSetting::CRASHES,
         FaultSetting::new(FaultKind::NetworkFault, "outage", "0ms").starting("outage-at"),
     ],
+    lengths: &["len", "duration"],
     ..base_entry!(Entry {
         sampler: Some(sampling::sample::<systems::Systems>),
         start: Figure::start::<systems::Systems>,

@@ -64,6 +64,9 @@ pub struct Entry {
     /// The keys that pick a subject. Another value starts from the first example that has it, or from
     /// none, because each subject needs its own script.
     pub subjects: &'static [&'static str],
+    /// The ids of the parameters that set the length of a run. A reader's late intervention raises the
+    /// one that applies.
+    pub lengths: &'static [&'static str],
     /// The parameters that inject faults. "Why?" repeats the run without each of them.
     pub faults: &'static [crate::FaultSetting],
     /// True if a drop names a packet by its position on one link. That number keeps its meaning
@@ -146,6 +149,7 @@ impl Entry {
             pictured: &[],
             examples: &[],
             subjects: &[],
+            lengths: &["len"],
             specs: D::Params::SPECS,
             short_sliders: &[],
             texts: D::Params::TEXTS,

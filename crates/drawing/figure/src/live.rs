@@ -13,6 +13,7 @@ mod chosen_metric;
 mod comparison;
 mod decisive_faults;
 mod experiment;
+mod extension;
 mod fault_test;
 mod harmless_faults;
 mod incomplete;

@@ -257,6 +257,10 @@ impl Figure {
             Change::Control(id, text) => return self.adjust(id, text),
             Change::Setting(id, text) => self.set_param(id, text),
             Change::Phrase(query) => self.apply_phrase(query),
+            Change::Action(action @ Action::Intervene(_)) => {
+                let earlier = self.instance.ev();
+                self.apply_action(action).map(|()| self.extend_to_consequence(&earlier))
+            }
             Change::Action(action) => self.apply_action(action),
         };
         Adjustment { warning: result.err(), moment: None }
