@@ -223,7 +223,10 @@ impl ReportInput<'_> {
             (Protocol::WaitOne, _) => {
                 tr!("Each waits for one other input, and decides the smaller of the two.")
             }
-            _ => self.describe_outcomes(0),
+            (
+                Protocol::BenOr | Protocol::ChandraToueg | Protocol::AlwaysZero | Protocol::Voters,
+                _,
+            ) => self.describe_outcomes(0),
         };
         cue(CueKind::Start, 0, &[tr!("Three processes must agree on 0 or 1."), rule])
     }

@@ -131,9 +131,11 @@ impl Tally {
             Phase::Propose => tr!("majority").to_owned(),
             Phase::Flip => tr!("needs the coin").to_owned(),
             _ if !has_flipped || before.phase == Phase::Flip => tr!("adopts {value}"),
-            _ if params.toss == CoinRule::Local => tr!("coin: {value}"),
-            _ if params.toss == CoinRule::Own => tr!("keeps {value}"),
-            _ => tr!("default: {value}"),
+            _ => match params.toss {
+                CoinRule::Local | CoinRule::Common | CoinRule::Early => tr!("coin: {value}"),
+                CoinRule::Own => tr!("keeps {value}"),
+                CoinRule::Zero | CoinRule::Parity | CoinRule::Pid => tr!("default: {value}"),
+            },
         };
         Some(tally)
     }

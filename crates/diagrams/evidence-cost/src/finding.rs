@@ -100,6 +100,12 @@ impl<'a> CostOutcome<'a> {
         Self { params, costs, finding }
     }
 
+    /// Returns the yearly cost of the false suspicions, if it is at least a quarter of the total.
+    fn large_suspicion_cost(&self) -> Option<f64> {
+        let cost = self.costs.selected(self.params).suspicion_cost(self.params);
+        (cost >= self.finding.total()? / 4.0).then_some(cost)
+    }
+
     /// Returns the label of the selected point in the chart.
     pub fn label(&self) -> String {
         match self.finding {
@@ -181,6 +187,11 @@ impl Outcome for CostOutcome<'_> {
                     Fit::Near => (tr!("Near the lowest cost"), tr!("Little is left to save")),
                     Fit::TooLong => (tr!("Lifetime too long"), tr!("Waiting costs too much")),
                 };
+                // The caption then explains the false suspicions.
+                let plain = match self.large_suspicion_cost() {
+                    Some(_) => tr!("False suspicions are costly"),
+                    None => plain,
+                };
                 let seconds = costs::format_rounded(seconds);
                 let cheapest = tr!("The cheapest lifetime is {seconds}\u{a0}s.");
                 return Headline::new(Tone::Measured, title, sentences(&cost, &cheapest))
@@ -212,11 +223,7 @@ impl Outcome for CostOutcome<'_> {
             );
             return Some(Explanation { cause, cure: use_cheapest(params, costs) });
         }
-        let total = finding.total()?;
-        let suspicion_cost = selected.suspicion_cost(params);
-        if suspicion_cost < total / 4.0 {
-            return None;
-        }
+        let (total, suspicion_cost) = (finding.total()?, self.large_suspicion_cost()?);
         if selected.suspicion_cost(&without_loss(params)) > suspicion_cost / 2.0 {
             let cause = tr!(
                 "Message delays vary, so some renewals arrive too late. The resulting false \
@@ -261,7 +268,7 @@ impl Outcome for CostOutcome<'_> {
                 Fit::TooLong => {
                     let wait =
                         self.costs.selected(self.params).downtime_text().replace(' ', "\u{a0}");
-                    tr!("After a crash, the other nodes wait {wait} on average. The cheapest \
+                    tr!("After a crash, clients wait {wait} on average. The cheapest \
                          lifetime saves more downtime (red) than it costs in messages (blue).")
                 }
             },

@@ -223,9 +223,9 @@ impl MeasuredRun<'_> {
         let Flight { sent, from, .. } = *keys.first()?;
         let node = marked(from);
         let text = match keys.last()?.purpose {
-            Purpose::Deny => tr!("{node} is denied the lock until the lease expires."),
+            Purpose::Deny => tr!("{node} asks for the lock while the lease is still valid."),
             Purpose::Ping => {
-                tr!("{node} pings {other}, and gets no reply.", other = marked(SUBJECT))
+                tr!("{node} pings {other}, which is down.", other = marked(SUBJECT))
             }
             _ => return None,
         };
@@ -258,7 +258,7 @@ impl MeasuredRun<'_> {
             .filter(|it| it.sent >= at && run.shows(it) && run.carries_suspicion(it));
         let keys: Vec<_> = carriers.take(CARRIERS_MAX).collect();
         let text = tr!(
-            "{node} detects the crash first. Later messages spread the news.",
+            "{node} detects the crash first. Its messages now carry the news.",
             node = marked(node)
         );
         let cue = self.cue(CueKind::Suspicion, (at, node), text, &keys);

@@ -2,7 +2,8 @@
 //! of a lifetime. Both axes break before the evidence that no run can measure.
 
 use super::costs::{Cost, Costs};
-use super::params::{EvidenceKind, Params};
+use super::params::EvidenceKind::{self, All, Certificate, Lease, Reads, Ring, Swim};
+use super::params::Params;
 use super::target::CostTarget;
 use diagram_kit::plot::Plot;
 use diagram_kit::summary::{self, draw_callout, draw_label, outline_choice};
@@ -50,9 +51,9 @@ pub const LABELS: &[Label] = &[
 
 /// The measured kinds, each with its lifetime unless it is the selected one.
 const KINDS: [(EvidenceKind, Time, Label); 3] = [
-    (EvidenceKind::All, Time::ms(500), HEARTBEAT),
-    (EvidenceKind::Lease, Time::s(10), LEASE),
-    (EvidenceKind::Certificate, Time::s(600), CERTIFICATE),
+    (All, Time::ms(500), HEARTBEAT),
+    (Lease, Time::s(10), LEASE),
+    (Certificate, Time::s(600), CERTIFICATE),
 ];
 
 /// The longest validity of a public TLS certificate from March 2026 to March 2027, in seconds.
@@ -74,7 +75,6 @@ fn lifetime_share(seconds: f64) -> f64 {
 
 /// Returns the measured number of messages with which one node's evidence is renewed once.
 fn messages_per_renewal(params: &Params, cost: &Cost) -> f64 {
-    use EvidenceKind::{All, Ring, Swim};
     let monitored = if matches!(cost.kind, All | Ring | Swim) { params.replicas } else { 1 };
     cost.rate * cost.lifetime.as_s_f64() / (params.renewals * monitored) as f64
 }
@@ -137,10 +137,16 @@ fn prices(name: &str, params: &Params, cost: &Cost) -> String {
     let duration = |parts: u64| number::duration((cost.lifetime / parts).as_us());
     let (lifetime, interval) = (duration(1), duration(params.renewals));
     let wait = cost.downtime_text().replace(' ', "\u{a0}");
-    match (cost.usable, cost.downtime) {
-        (false, _) => tr!("{name} ({lifetime}): too short for this latency"),
-        (true, None) => tr!("{name} ({lifetime}): renewed every {interval}"),
-        _ => tr!("{name} ({lifetime}): renewed every {interval}, outlives a crash by {wait}"),
+    match (cost.usable, cost.downtime, cost.kind) {
+        (false, ..) => tr!("{name} ({lifetime}): too short for this latency"),
+        (true, None, _) => tr!("{name} ({lifetime}): renewed every {interval}"),
+        (true, Some(_), All | Lease | Reads | Certificate) => {
+            tr!("{name} ({lifetime}): renewed every {interval}, outlives a crash by {wait}")
+        }
+        // Most nodes hold no such evidence, and learn of the crash from other nodes.
+        (true, Some(_), Ring | Swim) => {
+            tr!("{name} ({lifetime}): renewed every {interval}, all know of a crash after {wait}")
+        }
     }
 }
 

@@ -29,7 +29,9 @@ pub fn measure(params: &Params) -> Measure {
         Validator::Majority => {
             tr!(const "time without a leader")
         }
-        _ => tr!(const "time without a lease holder"),
+        Validator::Holder | Validator::Storage | Validator::Leader => {
+            tr!(const "time without a lease holder")
+        }
     };
     let vacant = Series { id: "vacant", label, unit: Unit::Percent, colour: Color::Gray };
     let bands =

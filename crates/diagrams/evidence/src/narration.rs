@@ -215,7 +215,7 @@ fn grant_and_end_cues(
     let text = match evidence.kind {
         // The episode of the scheduled pause starts here, so this sentence also states the rule.
         EvidenceKind::Lock if epoch == 1 && params.pause > Time::ZERO => {
-            tr!("{holder} gets a lease of {lease}. Only {holder} may write.")
+            tr!("{holder} is granted a lease of {lease}. Only {holder} may write.")
         }
         EvidenceKind::Lock => {
             tr!("{holder} is granted a lease of {lease} (token {epoch}).")
@@ -227,7 +227,9 @@ fn grant_and_end_cues(
     };
     let (kind, name) = match evidence.kind {
         EvidenceKind::Votes => (CueKind::Elected, tr!("{holder} elected")),
-        _ => (CueKind::LeaseGranted, tr!("lease for {holder}")),
+        EvidenceKind::Lock | EvidenceKind::LeaderLease => {
+            (CueKind::LeaseGranted, tr!("lease for {holder}"))
+        }
     };
     let grant = Cue::new(kind, evidence.granted_at, text);
     let is_takeover = epoch > 1;
@@ -295,7 +297,7 @@ pub fn action_cue(
             // Under steady traffic, later writes replace the value while the sentence is shown.
             let text = match params.clients.pace {
                 Pace::Manual => tr!("The storage accepts {value} from {holder}."),
-                _ => tr!(
+                Pace::Rate | Pace::Closed => tr!(
                     "The storage accepts {value} from {holder}, as the first write with this lease."
                 ),
             };

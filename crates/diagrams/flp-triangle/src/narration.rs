@@ -281,7 +281,7 @@ fn message_cue(sender: NodeId, (sent, due): (Time, Time), msg: &Msg) -> Cue {
             Some(fact(FactKind::VotesEqual).with("round", msg.round)),
         ),
         Msg::Paxos(Message::Promise(..)) => {
-            (tr!("{name} sends “{label}” and will ignore all earlier leaders."), None)
+            (tr!("{name} sends “{label}”, which rules out all lower ballots."), None)
         }
         Msg::Paxos(Message::Accept(ballot, _)) => (
             tr!("{name} sends “{label}” because a majority has promised to follow it."),

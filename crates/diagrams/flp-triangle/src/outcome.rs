@@ -129,7 +129,16 @@ impl<'a> TriangleOutcome<'a> {
             }
             Witness::WaitOne => tr!("Processes that hear different votes can decide differently."),
             Witness::AlwaysZero => tr!("Agreement is trivial if the votes may be ignored."),
-            _ => return self.rule(),
+            Witness::AfterGst
+            | Witness::Rounds
+            | Witness::Timeouts
+            | Witness::Undecided
+            | Witness::Impossible
+            | Witness::Adoption
+            | Witness::Duel
+            | Witness::Unsafe
+            | Witness::Manual
+            | Witness::ManualUnsafe => return self.rule(),
         };
         text.to_owned()
     }
@@ -254,12 +263,24 @@ impl<'a> TriangleOutcome<'a> {
             && self.report.run.inputs().is_empty();
         let [delay, length, gst] =
             [params.latency, params.length, params.gst].map(|it| duration(it.as_us()));
-        is_short.then(|| match self.report.witness() {
-            Witness::AfterGst => {
+        // With a fault, the latency alone may not have prevented the decision.
+        is_short.then(|| match (self.loss_count(), self.crash_count()) {
+            (losses @ 1.., _) => tr!(
+                "The network has lost one message, and this run of {length} ends before the outcome \
+                 is known."
+                    | "The network has lost {count} messages, and this run of {length} ends before \
+                       the outcome is known." % losses
+            ),
+            (0, _) if self.report.witness() == Witness::AfterGst => {
                 tr!("Messages can take any time during the first {gst}, and up to {delay} after \
                      that. This run of {length} ends before the outcome is known.")
             }
-            _ => tr!(
+            (0, crashes @ 1..) => tr!(
+                "One process has crashed, and this run of {length} ends before the outcome is known."
+                    | "{count} processes have crashed, and this run of {length} ends before the \
+                       outcome is known." % crashes
+            ),
+            (0, 0) => tr!(
                 "Each message takes about {delay}, so this run of {length} ends before the outcome \
                  is known."
             ),

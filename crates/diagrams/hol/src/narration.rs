@@ -178,18 +178,14 @@ fn loss_cue(run: &PairedRun, gap: &Gap<'_>) -> Cue {
             ("random", tr!("Packet {number} ({streams}) is lost."))
         }
     };
-    let effect = match gap.lost.len() - 1 {
-        0 => tr!("Its data is missing.").to_owned(),
-        more => tr!("One more is lost before the stall ends."
-            | "{count} more are lost before the stall ends." % more),
-    };
+    let effect = tr!("Its data is missing.");
     // With congestion control, the two transports send and lose different packets.
     let is_same_loss = |other: &PacketRecord| {
         other.number == first.number && other.lost.is_some() && other.data == first.data
     };
     let text = match run.lanes[QUIC].transmissions.iter().any(is_same_loss) {
-        true => paragraph(&[&loss, &effect]),
-        false => paragraph(&[&loss, &effect, tr!("This happens on the TCP connection.")]),
+        true => paragraph(&[&loss, effect]),
+        false => paragraph(&[&loss, effect, tr!("This happens on the TCP connection.")]),
     };
     let fact =
         Fact::new(FactKind::PacketLost).with("transport", TRANSPORTS[TCP]).with("packet", number);

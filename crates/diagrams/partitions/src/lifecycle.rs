@@ -58,7 +58,9 @@ pub fn metrics(input: &ReportInput<'_>) -> Vec<Metric> {
     let count = |stage| input.record.stages.times(stage, input.now).len() as u64;
     let other = match input.params.topic {
         Topic::Timeout => Metric::count("cancelled", tr!("cancelled timeouts"), count(Cancelled)),
-        _ => Metric::count("renewed", tr!("renewals after an expiry"), count(Renewed)),
+        Topic::Faults | Topic::Classes | Topic::Heartbeat => {
+            Metric::count("renewed", tr!("renewals after an expiry"), count(Renewed))
+        }
     };
     vec![Metric::count("expired", tr!("expiries"), count(Expired)), other]
 }

@@ -109,7 +109,9 @@ fn timeout_note(method: Method) -> &'static str {
         Method::Swim => {
             tr!(const "SWIM ignores this timeout. Its own timers are under More settings.")
         }
-        _ => tr!(const "This detector ignores the timeout, which only makes these runs longer."),
+        Method::Normal | Method::Exponential => {
+            tr!(const "This detector ignores the timeout, which only makes these runs longer.")
+        }
     }
 }
 

@@ -73,21 +73,28 @@ impl ReportInput<'_> {
     fn introduction(&self) -> Cue {
         let params = self.params;
         let ((by, of), beat) = (text::ids(params.pair()), duration(params.heartbeat.as_us()));
-        let sending = match params.method() {
-            Method::Swim => tr!(
+        let sending = match params.topology {
+            _ if params.method() == Method::Swim => tr!(
                 "Each node probes another every {period}.",
                 period = duration(params.swim_period.as_us())
             ),
-            _ if params.topology == HeartbeatChoice::All => {
+            HeartbeatChoice::All => {
                 tr!("Node {of} sends {by} a heartbeat every {beat} to show that it is up.")
             }
-            _ => tr!("Each node sends a heartbeat to the next node in a ring every {beat}."),
-        };
-        let rule = match params.method() {
-            Method::Fixed => {
-                tr!("The timeout is {timeout}.", timeout = duration(params.timeout.as_us()))
+            HeartbeatChoice::Ring => {
+                tr!("Each node sends a heartbeat to the next node in a ring every {beat}.")
             }
-            _ => tr!("An unusually long silence counts as a crash.").to_owned(),
+        };
+        let timeout = duration(params.timeout.as_us());
+        let rule = match params.method() {
+            Method::Fixed => tr!("The timeout is {timeout}."),
+            Method::Adaptive | Method::Additive => {
+                tr!("The timeout starts at {timeout}, and adapts.")
+            }
+            Method::Normal | Method::Exponential => {
+                tr!("An unusually long silence counts as a crash.").to_owned()
+            }
+            Method::Swim => tr!("An unanswered probe raises a suspicion.").to_owned(),
         };
         Cue::new(CueKind::Introduction, Time::ZERO, sentences(&sending, &rule))
             .about(actors(params.pair().into()))
@@ -213,12 +220,8 @@ impl ReportInput<'_> {
                 ProcessEventKind::Paused => {
                     (CueKind::Pause, tr!("Node {node} pauses and falls silent."))
                 }
-                ProcessEventKind::Restarted(_) => {
-                    (CueKind::Restart, tr!("Node {node} restarts and sends messages again."))
-                }
-                ProcessEventKind::Resumed => {
-                    (CueKind::Resume, tr!("Node {node} resumes and sends messages again."))
-                }
+                ProcessEventKind::Restarted(_) => (CueKind::Restart, tr!("Node {node} restarts.")),
+                ProcessEventKind::Resumed => (CueKind::Resume, tr!("Node {node} resumes.")),
                 _ => return None,
             };
             let name = match event.kind {

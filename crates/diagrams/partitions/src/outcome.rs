@@ -196,12 +196,12 @@ impl Outcome for DetectorOutcome<'_> {
                 self.suspicion_headline(&change, others)
             }
             Finding::HiddenFault(node) => {
+                let node = text::id(node);
                 let sentence = tr!(
-                    "Node {node} is down, so its faulty links cannot cause a false suspicion now.",
-                    node = text::id(node)
+                    "Node {node} is down, so its faulty links cannot cause a false suspicion now."
                 );
                 Headline::new(Tone::Measured, tr!("A crash hides the link fault"), sentence)
-                    .plainly(tr!("The node is really down"))
+                    .plainly(tr!("Node {node} has now crashed"))
                     .explained_by("accurate")
             }
             Finding::RestartUnnoticed(change) => {

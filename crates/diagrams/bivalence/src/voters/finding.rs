@@ -116,7 +116,7 @@ impl Outcome for VotingOutcome<'_> {
                 (
                     open,
                     tr!("Only {value} can win"),
-                    tr!("No voter has decided yet, but all will adopt {value} in the next round."),
+                    tr!("No voter has decided yet, but no order of the votes can change the outcome.").to_owned(),
                 )
             }
             Finding::Decided(value) => {

@@ -273,7 +273,7 @@ fn a_fault_is_not_explained_by_an_unrelated_setting() {
 fn a_late_write_has_this_narration() {
     let texts: Vec<_> = cues(LATE_WRITE).into_iter().map(|cue| cue.text).collect();
     let expected = [
-        "A gets a lease of 1 s. Only A may write.",
+        "A is granted a lease of 1 s. Only A may write.",
         "A checks its lease, and prepares to write x = 1.",
         "A pauses, so it cannot renew its lease.",
         "A's lease expires. C is granted a lease of 1 s (token 2).",

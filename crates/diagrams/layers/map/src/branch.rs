@@ -4,6 +4,7 @@
 //! column for each branch. A *neighbour* is one branch of another limit.
 
 use crate::focus::Settings;
+use crate::latency_choice::worded;
 use crate::map::{Edge, Layer, MapNode, map_node};
 use crate::overview::switched_limit;
 use crate::path::{Path, reaches};
@@ -57,7 +58,7 @@ pub fn companion(branch: &Branch) -> Option<&'static MapNode> {
 /// an unusual assumption switches on adds one, if there is room.
 pub fn branches(params: &Settings) -> Vec<Branch> {
     let limit = Path::new(params).limit;
-    let mut pairs: Vec<_> = limit.edges().map(|edge| (limit, edge.to())).collect();
+    let mut pairs: Vec<_> = limit.edges().map(|edge| (limit, worded(params, edge.to()))).collect();
     if let [only] = pairs[..] {
         pairs.push(only);
     }

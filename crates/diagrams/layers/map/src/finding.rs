@@ -2,6 +2,7 @@
 
 use super::branch::{branches, companion};
 use super::focus::Settings;
+use super::latency_choice::worded;
 use super::map::{Assumption, Layer, MapNode};
 use super::overview::{SWITCHES, switched_limit};
 use super::path::{Path, is_unneeded};
@@ -226,7 +227,8 @@ impl Outcome for MapOutcome<'_> {
             true => tr!("{names} may stall."),
             false => tr!("You cannot rely on {names}."),
         };
-        let parts = match (self.params.texts.node(), switched_limit(self.params, limit)) {
+        let selected = self.params.texts.node().map(|node| worded(self.params, node));
+        let parts = match (selected, switched_limit(self.params, limit)) {
             (Some(node), _) if node.layer != Layer::Limit => vec![
                 tr!("{title}. {summary}.", title = title(node), summary = summary(node)),
                 self.obstacle(node).map_or_default(|cause| cause.sentence),

@@ -17,6 +17,7 @@ mod demonstration;
 mod draw;
 mod finding;
 mod focus;
+mod latency_choice;
 pub mod map;
 mod narration;
 mod navigation;

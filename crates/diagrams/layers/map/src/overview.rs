@@ -2,6 +2,7 @@
 //! unfolds the chosen limit.
 
 use super::focus::Settings;
+use super::latency_choice::worded;
 use super::map::{Assumption, EDGES, Edge, MapNode, map_node};
 use super::path::Path;
 use layers_shared::params::assumption_key;
@@ -83,7 +84,8 @@ impl Overview {
         let limits = vec![chosen];
         let mut edges: Vec<_> = chosen.edges().collect();
         let own_count = edges.len();
-        let patterns = successors(&limits, &edges);
+        let patterns: Vec<_> =
+            successors(&limits, &edges).into_iter().map(|it| worded(params, it)).collect();
         let selected = params.texts.node().map(|node| node.id);
         let examples_max = match own_count {
             _ if patterns.iter().any(|pattern| selected == Some(pattern.id)) => 0,

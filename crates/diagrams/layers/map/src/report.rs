@@ -2,6 +2,7 @@
 
 use super::finding::Finding;
 use super::focus::Settings;
+use super::latency_choice::worded;
 use super::map::{Assumption, Layer, MapNode, NODES, map_node};
 use super::navigation::Navigation;
 use super::route::{Route, applies, assumptions, listed, missing, stall_sentence};
@@ -97,7 +98,7 @@ pub fn map_verdicts(params: &Settings) -> Vec<Verdict> {
 
 /// Returns a node's statement, and the reason if it does not apply.
 pub fn describe_node(params: &Settings, node: &MapNode) -> String {
-    let unmet = missing(params, node);
+    let (node, unmet) = (worded(params, node), missing(params, node));
     let heading = tr!("{name}, {kind}.", name = node.label(), kind = translate(node.kind));
     let description = sentences(&heading, &node.cited_statement());
     if unmet.is_empty() {
@@ -143,6 +144,6 @@ pub fn map_table(params: &Settings, route: &Route, now: Time) -> TextAlternative
         header: [tr!("name"), tr!("kind"), tr!("applies"), tr!("statement"), tr!("source")]
             .map(str::to_owned)
             .into(),
-        rows: NODES.iter().map(row).chain(runs).collect(),
+        rows: NODES.iter().map(|node| row(worded(params, node))).chain(runs).collect(),
     }
 }

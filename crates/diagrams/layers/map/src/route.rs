@@ -7,6 +7,7 @@
 
 use super::demonstration::Demonstration;
 use super::focus::Settings;
+use super::latency_choice::worded;
 use super::map::{Assumption, Edge, Layer, MapNode, Relation, map_node};
 use diagram_kit::parts::text::series;
 use figure::LogLine;
@@ -118,7 +119,11 @@ impl Route {
     /// the route consists of that node alone.
     pub fn new(params: &Settings) -> Self {
         if let Some(selected) = params.texts.node() {
-            return Self { nodes: vec![selected], now: Time::ZERO, demonstration: OnceCell::new() };
+            return Self {
+                nodes: vec![worded(params, selected)],
+                now: Time::ZERO,
+                demonstration: OnceCell::new(),
+            };
         }
         let mut nodes: Vec<&'static MapNode> =
             map_node(params.values.from.id()).into_iter().collect();

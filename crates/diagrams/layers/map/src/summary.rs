@@ -1,5 +1,6 @@
 //! The short texts that explain each node in the pictures and the narration.
 
+use super::latency_choice::wording;
 use super::map::{MapNode, NODES};
 use i18n::{tr, translate};
 
@@ -93,12 +94,14 @@ const SUMMARIES: [(&str, &str, &str); NODES.len()] = [
 
 /// Returns the summary of a node.
 pub fn summary(node: &MapNode) -> &'static str {
-    translate(SUMMARIES.iter().find(|row| row.0 == node.id).map_or(node.statement, |row| row.2))
+    let usual = SUMMARIES.iter().find(|row| row.0 == node.id).map_or(node.statement, |row| row.2);
+    translate(wording(node).map_or(usual, |it| it.summary))
 }
 
 /// Returns the meaning of a node in the few plain words that fit into its box.
 pub fn gist(node: &MapNode) -> &'static str {
     match node.id {
+        _ if let Some(it) = wording(node) => translate(it.gist),
         "flp" => tr!("Consensus may never finish"),
         "f-rounds" => tr!("Each fault can cost a round"),
         "messages" => tr!("Faults cost extra messages"),
@@ -123,6 +126,7 @@ pub fn gist(node: &MapNode) -> &'static str {
 /// Returns a shorter title for a small box, or an empty text.
 pub fn short_title(node: &MapNode) -> &'static str {
     match node.id {
+        _ if let Some(it) = wording(node) => translate(it.short_title),
         "close" => tr!("Approx. agreement"),
         "broadcast" => tr!("Broadcast"),
         "escrow" => tr!("Escrow"),
@@ -134,5 +138,6 @@ pub fn short_title(node: &MapNode) -> &'static str {
 
 /// Returns a node's name as a title. Theorems that are named by an acronym are called theorems.
 pub fn title(node: &MapNode) -> &'static str {
-    translate(SUMMARIES.iter().find(|row| row.0 == node.id).map_or(node.name, |row| row.1))
+    let usual = SUMMARIES.iter().find(|row| row.0 == node.id).map_or(node.name, |row| row.1);
+    translate(wording(node).map_or(usual, |it| it.title))
 }

@@ -156,7 +156,9 @@ impl Script for Transactions {
                         let items = listed(items);
                         let text = match program {
                             Program::Add(amount) => tr!("adds {amount}, commits {items}"),
-                            _ => tr!("commits {items}"),
+                            Program::WriteBoth | Program::ReadBoth | Program::Claim(_) => {
+                                tr!("commits {items}")
+                            }
                         };
                         (text, Color::Blue)
                     }
@@ -191,9 +193,9 @@ impl Script for Transactions {
 
     fn introduction(&self) -> String {
         match self.clients[0].1 {
-            Program::Add(_) => tr!("Client 1 will add 1 to x, and Client 2 will add 2. Together they should add 3."),
+            Program::Add(_) => tr!("One transaction adds 1 to x, and the other adds 2. Together they should add 3."),
             Program::Claim(_) => tr!("Only one of x and y may be set. Each client checks the other key before it sets its own."),
-            _ => tr!("Client 1 will write x and y in one transaction, and Client 2 will read both keys."),
+            Program::WriteBoth | Program::ReadBoth => tr!("One transaction writes x and y, and the other reads both keys."),
         }
         .to_owned()
     }

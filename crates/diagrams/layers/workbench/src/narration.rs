@@ -46,7 +46,9 @@ impl Workbench<'_> {
                 (first.sent, tr!("{name} sends “{label}”."))
             };
             let text = sentences(&text, translate(message_purpose(&first.msg)));
-            cues.push(Cue::new(CueKind::FirstMessage, at, text).until(first.due));
+            cues.push(
+                Cue::new(CueKind::FirstMessage, at, text).rests_on(first.sent).until(first.due),
+            );
         }
         cues.append(&mut narrator.event_cues(self.now));
         cues.append(&mut narrator.undelivered_cues(self.now, message_label));

@@ -218,7 +218,11 @@ impl Timeline<'_> {
         points.dedup_by(|next, last| next.distance(*last) < point_distance_min);
         let label = match method {
             Method::Fixed => tr!("timeout: {timeout}", timeout = duration(params.timeout.as_us())),
-            _ => tr!("threshold").to_owned(),
+            Method::Adaptive
+            | Method::Additive
+            | Method::Normal
+            | Method::Exponential
+            | Method::Swim => tr!("threshold").to_owned(),
         };
         let (style, threshold_y) = (self.text, y(THRESHOLD));
         // The curve leaves the row at its top, and does not run along that edge.

@@ -106,7 +106,9 @@ impl Narrator<'_> {
         } else {
             let text = tr!("Round {round} begins.", round = round.number);
             let text = if late.clone().count() > 0 { self.choice() } else { &text };
-            cues.push(Cue::new(CueKind::NewRound, round.shown_from, text).until(due).optional());
+            let cue = Cue::new(CueKind::NewRound, round.shown_from, text).until(due).optional();
+            let begun = round.votes.iter().flatten().map(|(at, _)| *at).min();
+            cues.push(begun.into_iter().fold(cue, Cue::rests_on));
         }
         if round.number == 1 && late.clone().count() > 0 {
             let held = Cue::new(CueKind::VoteHeld, holds_at, self.choice());

@@ -21,7 +21,7 @@ pub const RULES: &[Rule] = &[
         }),
     ),
     Rule(
-        "(|Node ){node} restarts (from its disk|and sends messages again)",
+        "(|Node ){node} restarts(| from its disk)",
         Event(|it| it.happens(Restart, it.text(0), "")),
     ),
     Rule(

@@ -1,6 +1,7 @@
 //! The card for the selected node or chosen limit: its assumptions, statement, source and links.
 
 use super::{MapView, ROW_HEIGHT, SMALL, button};
+use crate::latency_choice::worded;
 use crate::map::Relation;
 use crate::route::{applies, assumptions, listed};
 use crate::summary::title;
@@ -80,7 +81,7 @@ impl MapView<'_> {
         // A choice is an index into the node's menu: first its example, and then its mentions.
         add_button(LayersTarget::Choice(node.id, 0), tr!("Run the example"));
         for edge in node.edges().filter(|_| alone) {
-            let name = edge.to().label();
+            let name = worded(self.params, edge.to()).label();
             let label = match edge.relation {
                 Relation::Forces => tr!("forces {name}"),
                 Relation::Enables => tr!("enables {name}"),

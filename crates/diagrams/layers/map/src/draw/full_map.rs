@@ -7,6 +7,7 @@ use super::circuit::{Circuit, PLAIN};
 use super::{
     CHIP, MapView, ROW_HEIGHT, TITLES, assumption_hit, button, edge_style, frame, node_box, status,
 };
+use crate::latency_choice::worded;
 use crate::map::{Layer, MapNode, NODES};
 use crate::overview::{Overview, SWITCHES};
 use crate::route::{applies, missing};
@@ -168,7 +169,7 @@ impl MapView<'_> {
     /// Draws a node as a row of a list. A wide row adds its meaning, or the assumption that it lacks.
     fn draw_row(&self, scene: &mut Scene, node: &MapNode, cell: Rect, is_chosen: bool) {
         let rect = cell.inset(0.0, (cell.h * 0.07).min(2.5));
-        let lacks = missing(self.params, node);
+        let (node, lacks) = (worded(self.params, node), missing(self.params, node));
         let level = if lacks.is_empty() { 1.0 } else { 0.0 };
         let ink = node_box(scene, rect, node.layer, level, is_chosen);
         // A row has no room for the word "theorem".

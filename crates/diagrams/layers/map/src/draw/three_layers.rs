@@ -4,6 +4,7 @@
 use super::COLOURS;
 use crate::demonstration::Demonstration;
 use crate::focus::Settings;
+use crate::latency_choice::wording;
 use crate::map::MapNode;
 use crate::path::is_unneeded;
 use crate::route::{applies, listed, missing};
@@ -80,7 +81,7 @@ fn items(label: &Label, nodes: &[&'static MapNode], scene: &Scene) -> Vec<Item> 
     for (node, position) in nodes.iter().zip(&positions) {
         if let Some(index) = position.or_else(|| free.next()) {
             items[index].1.push(*node);
-            if position.is_none() {
+            if position.is_none() || own.is_none() && wording(node).is_some() {
                 title(node).clone_into(&mut items[index].0);
             }
         }

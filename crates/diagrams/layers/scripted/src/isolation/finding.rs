@@ -150,7 +150,7 @@ fn mechanism(store: &Transactions) -> &'static str {
             tr!("Each value names the other keys that its transaction wrote. A reader that has \
             missed one fetches it in a second round.")
         }
-        (_, Program::WriteBoth) => {
+        (Isolation::Snapshot | Isolation::Serializable, Program::WriteBoth) => {
             tr!("Both reads use one version from the sequencer. A shard answers only when it has \
             every write up to that version.")
         }
@@ -162,7 +162,7 @@ fn mechanism(store: &Transactions) -> &'static str {
             tr!("Under serializability, the resolver checks that the keys that a transaction has \
             read are unchanged.")
         }
-        _ => tr!(
+        (Isolation::ReadCommitted | Isolation::ReadAtomic, _) => tr!(
             "At this isolation level, a transaction commits even if the values that it has read \
             have changed."
         ),
@@ -181,7 +181,8 @@ fn success(
             let (name, key) = (name(store.names(), client), text::key(key));
             let title = match program {
                 Program::Add(_) => tr!("Lost update prevented"),
-                _ => tr!("Write skew prevented"),
+                Program::Claim(_) => tr!("Write skew prevented"),
+                Program::WriteBoth | Program::ReadBoth => tr!("Fractured read prevented"),
             };
             (
                 title,
