@@ -231,7 +231,7 @@ fn a_doubt_outlasts_a_reload_and_another_cure_without_its_text() {
 fn only_the_verdict_of_a_long_answer_is_bold() {
     let reader = open(Screen::DESKTOP, Theme::Light, "databases/?db=postgres&synchronous_mode=on");
     assert_shows(&reader, &report("postgres", &[("synchronous_mode", "on")]));
-    assert_eq!(reader.text("[value=lost-write] b"), "No");
+    assert_eq!(reader.text("[value=lost-write] b"), "Possible");
     let label = |side| edge(&reader, "[value=lost-write] .label", side);
     assert!(label("bottom") - label("top") < 80.0, "the answer has more than four lines");
 }

@@ -149,6 +149,8 @@ impl Configuration<'_> {
             (Verdict::Yes, documented)
         } else if let Some(condition) = possible.or(documented) {
             (Verdict::Possible, Some(condition))
+        } else if self.has_real_anomaly(question) {
+            (Verdict::Possible, None)
         } else if let Some(promise) = self.promise(question) {
             (Verdict::No, Some(promise))
         } else {

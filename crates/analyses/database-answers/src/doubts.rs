@@ -1,15 +1,28 @@
 //! Names the unused lines of a pasted text beside the answers that they could worsen.
 
-use crate::report::{Citation, Doubt, Report};
+use crate::report::{Citation, Doubt, Report, Verdict};
+use crate::wording::verdict_label;
 use i18n::tr;
 use std::collections::BTreeSet;
 
+/// The setting's name in a doubt about a version that has the anomaly of a caveat.
+pub(crate) const VERSION: &str = "version";
+
 impl Report {
-    /// Adds each doubt to the label and the caveats of the answers that it concerns.
+    /// Adds each doubt to the label and the caveats of the answers that it concerns. A doubt about
+    /// the version instead makes their anomaly possible.
     pub fn add_doubts(&mut self, doubts: &[Doubt]) {
         for answer in &mut self.answers {
-            let own: Vec<_> =
-                doubts.iter().filter(|it| it.questions.contains(&answer.id)).collect();
+            let own = doubts.iter().filter(|it| it.questions.contains(&answer.id));
+            let (versions, own): (Vec<_>, Vec<_>) = own.partition(|it| it.setting == VERSION);
+            if let (Some(version), Verdict::No | Verdict::NotSeen) =
+                (versions.first(), answer.answer)
+            {
+                answer.answer = Verdict::Possible;
+                verdict_label(Verdict::Possible).clone_into(&mut answer.short_label);
+                answer.label = tr!("{answer} (in your version)", answer = answer.short_label);
+                answer.basis = Some(Citation { text: version.text.clone(), source: None });
+            }
             if own.is_empty() {
                 continue;
             }

@@ -54,6 +54,12 @@ impl Configuration<'_> {
         all.filter(move |it| it.question == question && self.is_subject(&it.product, &it.settings))
     }
 
+    /// Returns true if real servers of any version have shown an anomaly with these settings.
+    pub(crate) fn has_real_anomaly(&self, question: Question) -> bool {
+        let found = self.anomaly_evidence(question, Verdict::Possible, None);
+        found.is_some_and(|it| it.kind == EvidenceKind::Seen)
+    }
+
     fn anomaly_evidence(
         &self,
         question: Question,
@@ -104,7 +110,7 @@ impl Configuration<'_> {
     }
 
     /// The trials missed the anomaly even on a version that has it, so they cannot clear another
-    /// version. They count only below an answer that excludes the script's fault.
+    /// version. They count only below an answer that names the script's fault.
     fn seen_in_scripts(
         &self,
         question: Question,

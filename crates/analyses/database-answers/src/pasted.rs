@@ -3,6 +3,7 @@
 //! A doubt never improves an answer. A value counts alone only where the product reads it. Of
 //! several values that may be in effect, the one with the most anomalies counts. Any other line
 //! that mentions a setting becomes a [`Doubt`](crate::Doubt) about the answers that it could worsen.
+//! A text can also change a default, for example by naming an older version of the product.
 //!
 //! The input may contain hosts, user names and passwords. A result therefore has only words of the
 //! catalogue, line numbers, and names that [are public](names::is_public).
@@ -12,9 +13,11 @@ mod conclusion;
 mod dictionary;
 mod document;
 mod reader;
+mod replicas;
 mod summary;
 mod suspect;
 mod syntax;
+mod versions;
 mod words;
 
 use crate::error::{Error, ErrorKind};

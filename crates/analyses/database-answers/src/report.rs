@@ -282,7 +282,7 @@ pub struct Reading {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "DatabaseDoubt"))]
 pub struct Doubt {
-    /// The setting's name.
+    /// The setting's name, or `version` for a version of the product that has a known anomaly.
     pub setting: String,
     /// The line's number. A default and a text of one line have none.
     pub line: Option<usize>,

@@ -34,12 +34,14 @@ impl Configuration<'_> {
             if before == Exposure::Shown {
                 continue;
             }
-            if changed.exposure(&changed.answer(question)?) > before {
+            let after = changed.exposure(&changed.answer(question)?);
+            let present = self.caveats(question);
+            let named = changed.caveats(question).into_iter().filter_map(|it| it.risk.as_deref());
+            // A caveat names a possible anomaly more precisely.
+            if after > before && (after > Exposure::Possible || named.clone().next().is_none()) {
                 risks.extend(anomaly_name(question));
                 continue;
             }
-            let present = self.caveats(question);
-            let named = changed.caveats(question).into_iter().filter_map(|it| it.risk.as_deref());
             risks.extend(
                 named.filter(|risk| present.iter().all(|it| it.risk.as_deref() != Some(risk))),
             );

@@ -15,7 +15,7 @@ pub use product::{
     Statement, Unmodelled, UntriedFault, Value, Variant,
 };
 pub use question::Question;
-pub use reading::{Place, ReadingRules, Sign};
+pub use reading::{Counted, Place, ReadingRules, Sign};
 pub use record::*;
 pub use scenario::{LATER_MARKER, RECOVERY_MARKER, Region, Scenario};
 

@@ -1,7 +1,7 @@
 //! The format of `content/databases/PRODUCT.toml`.
 
 use crate::question::Question;
-use crate::reading::ReadingRules;
+use crate::reading::{Counted, ReadingRules};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -213,6 +213,8 @@ pub struct Fixed {
     pub remark: String,
     /// The values of the modelled settings with which the product ignores this one.
     pub overridden: Option<Condition>,
+    /// For a number of replicas, the form in which a text implies it without naming the setting.
+    pub counted: Option<Counted>,
 }
 
 /// Values of a setting that have no model.
@@ -286,6 +288,10 @@ pub struct Statement {
     pub risk: Option<String>,
     /// The other version in which a caveat's anomaly is known or possible, such as `8.0`.
     pub version: Option<String>,
+    /// The versions that have removed a caveat's anomaly, as in [`Sign::before`](crate::Sign::before).
+    /// For a pasted text with an earlier version, the anomaly is possible.
+    #[serde(default)]
+    pub fixed_in: Vec<String>,
 }
 
 /// A fault that the random trials never make. They say nothing about an anomaly that needs one.
@@ -410,6 +416,15 @@ impl Product {
         }
         for caveat in caveats().filter(|it| it.label.is_none()) {
             mistakes.push(format!("\"{}\" needs a label", caveat.text));
+        }
+        for (name, value) in self.reading.signs.iter().flat_map(|it| &it.defaults) {
+            let mut settings = self.settings.iter().filter(|it| it.name == *name);
+            if !settings.any(|it| {
+                it.values.iter().any(|it| it.name == *value)
+                    || it.approximated.iter().any(|it| it.name == *value)
+            }) {
+                mistakes.push(format!("a sign has the unknown setting {name}={value}"));
+            }
         }
         let cited = statements().filter_map(|it| it.source.as_ref());
         for source in cited.filter(|it| !self.sources.contains_key(*it)) {

@@ -1,5 +1,6 @@
 //! The format of a product's table `reading`, which says how to read its configurations.
 
+use crate::product::Settings;
 use serde::{Deserialize, Serialize};
 
 /// The rules by which a pasted text is read. Names are compared without letter case and separators.
@@ -17,7 +18,10 @@ pub struct ReadingRules {
     /// The places in which the product reads or ignores settings. The first match counts. Without
     /// a match, it reads the top level, and any other place is in doubt.
     pub places: Vec<Place>,
-    /// The texts that get a remark, or no answers.
+    /// The words that precede a version, apart from the product's id and aliases. They are written
+    /// as in [`Sign::any`].
+    pub programs: Vec<String>,
+    /// The texts that get other defaults, a remark, or no answers. Of two defaults, the later counts.
     pub signs: Vec<Sign>,
 }
 
@@ -38,13 +42,31 @@ pub struct Place {
     pub is_harmless: bool,
 }
 
-/// A kind of text that needs a remark, or that describes another architecture.
+/// The form of a text's list of replicas, with a word that is written as in [`Sign::any`].
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Counted {
+    /// The square brackets after this word have one object for each replica.
+    List(String),
+    /// The numbers in the braces around this word add up to the number of replicas.
+    Sum(String),
+}
+
+/// A kind of text that has other defaults, needs a remark, or describes another architecture.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Sign {
     /// Strings of which the text has one outside its comments. They are in lower case, without
     /// quotes, and with `_` in place of `-`.
+    #[serde(default)]
     pub any: Vec<String>,
+    /// The sign also applies to a text that names a version before the last of these. Each other
+    /// entry exempts the rest of its minor version, as `3.4.42` does for a backported fix.
+    #[serde(default)]
+    pub before: Vec<String>,
+    /// The values of the settings that such a text omits.
+    #[serde(default)]
+    pub defaults: Settings,
     /// Strings of which the text and the command's arguments have none.
     #[serde(default)]
     pub unless: Vec<String>,

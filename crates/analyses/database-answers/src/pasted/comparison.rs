@@ -86,6 +86,17 @@ impl<'a> Comparison<'a> {
         Ok(answers.filter(|(question, it)| !it.is_worst(*question)).map(|it| it.0).collect())
     }
 
+    /// Returns the questions that have a caveat about an anomaly of older versions.
+    pub fn worse_in_older_versions(&self, used: &Settings) -> Vec<Question> {
+        let pairs = Vec::from_iter(used.clone());
+        let configuration = Configuration::new(self.catalogue, &self.product.id, &pairs);
+        let cases = configuration.map_or_default(|it| it.cases());
+        let has_caveat = |question: &Question| {
+            cases.iter().flat_map(|it| it.caveats(*question)).any(|it| !it.fixed_in.is_empty())
+        };
+        Question::ANOMALIES.into_iter().filter(has_caveat).collect()
+    }
+
     fn severities(&mut self, settings: &Settings) -> Result<Option<Severities>, Error> {
         let mut complete = self.product.defaults();
         complete.extend(settings.clone());

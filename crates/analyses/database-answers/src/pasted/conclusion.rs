@@ -41,8 +41,10 @@ impl<'a> Reader<'a> {
                     .map(|it| summary::decision(name, it)),
             );
         }
+        let usual = self.product.defaults();
         for (name, value, candidate) in self.modelled() {
-            if candidate.origin == Origin::Default && is_chosen(name, value) {
+            if candidate.origin == Origin::Default && is_chosen(name, value) && usual[name] == value
+            {
                 settings.remove(name);
             }
         }
@@ -69,12 +71,13 @@ impl<'a> Reader<'a> {
         })
     }
 
-    /// Adds the default of each setting whose values are all in doubt.
+    /// Adds the default of each setting whose values are all in doubt, and each default that a sign
+    /// has changed.
     fn add_defaults(&mut self) {
         for (index, setting) in self.product.settings.iter().enumerate() {
-            let (subject, default) = (Subject::Setting(index), setting.values[0].name.as_str());
+            let (subject, default) = (Subject::Setting(index), self.default_of(index));
             let mut own = self.candidates.iter().filter(|it| it.subject == subject).peekable();
-            if own.peek().is_some()
+            if (own.peek().is_some() || default != setting.values[0].name)
                 && own.all(|it| it.origin == Origin::InDoubt && it.value != Ok(default))
             {
                 self.candidates.push(Candidate {
@@ -149,7 +152,7 @@ impl<'a> Reader<'a> {
                 is_misplaced,
             }
         });
-        losers.chain(unused).collect()
+        losers.chain(unused).chain(self.faulty_version.map(Suspect::version)).collect()
     }
 }
 

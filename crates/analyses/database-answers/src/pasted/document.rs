@@ -3,7 +3,7 @@
 use super::dictionary::{CONTAINERS, Dictionary, Match, Subject, Use, without_neutral_prefix};
 use super::syntax::{self, Entry, Form, QUOTES};
 use super::words::{Words, letters};
-use super::{INPUT_MAX, NAMED_MAX, unreadable};
+use super::{INPUT_MAX, NAMED_MAX, unreadable, versions};
 use crate::error::Error;
 use crate::names;
 use database_format::{Catalogue, Product};
@@ -49,7 +49,7 @@ pub struct Document {
     /// The text without its comments.
     pub text: String,
     /// The text [as signs are written](as_signs).
-    signs: String,
+    pub signs: String,
     items: Vec<Item>,
     connections: Vec<(String, usize)>,
     has_several_lines: bool,
@@ -61,6 +61,7 @@ struct Fit {
     /// The number of the product's markers, which count in comments too.
     markers: usize,
     has_own_scheme: bool,
+    has_version: bool,
     /// The number of entries that name a setting. One with a modelled value counts twice.
     weight: usize,
     /// True if a setting has a modelled value, under a name that is no ordinary word.
@@ -71,7 +72,7 @@ struct Fit {
 
 impl Fit {
     fn is_distinct(self) -> bool {
-        self.markers > 0 || self.has_own_scheme || self.has_own_setting
+        self.markers > 0 || self.has_own_scheme || self.has_version || self.has_own_setting
     }
 }
 
@@ -108,6 +109,12 @@ impl Document {
         signs.iter().any(|it| self.signs.contains(it.as_str()))
     }
 
+    /// Returns the kinds of the text's first Kubernetes resources.
+    pub fn kinds(&self) -> impl Iterator<Item = &str> {
+        let entries = self.items.iter().take(NAMED_MAX).map(|it| &it.entry);
+        entries.filter(|it| it.name == "kind").filter_map(|it| it.value.as_deref())
+    }
+
     /// Returns all entries, each with false if it is in a connection string of another product.
     pub fn items<'a>(&'a self, product: &'a Product) -> impl Iterator<Item = (&'a Item, bool)> {
         self.items.iter().map(|item| match item.entry.form {
@@ -129,6 +136,7 @@ impl Document {
         let mut fit = Fit {
             markers: product.markers.iter().filter(|it| self.source.contains(it.as_str())).count(),
             has_own_scheme: self.connections.iter().any(|it| is_among(&it.0, &product.schemes)),
+            has_version: !versions::find(self, product).is_empty(),
             is_usable: self.connections.iter().any(|it| accepts(product, &it.0)),
             ..Fit::default()
         };
@@ -158,10 +166,10 @@ impl Document {
         preferred: &str,
     ) -> Result<&'a Product, Error> {
         let fits: Vec<_> = catalogue.products.iter().map(|it| (it, self.fit(it))).collect();
-        let rank = |fit: &Fit| (fit.markers, fit.has_own_scheme, fit.weight);
+        let rank = |fit: &Fit| (fit.markers, fit.has_own_scheme, fit.weight, fit.has_version);
         let best = fits.iter().map(|it| rank(&it.1)).max();
         let is_best = |fit: &Fit| Some(rank(fit)) == best;
-        let stays = |fit: &Fit| is_best(fit) || fit.markers > 0 || fit.is_usable;
+        let stays = |fit: &Fit| is_best(fit) || fit.markers > 0 || fit.has_version || fit.is_usable;
         let tied: Vec<_> = fits.iter().filter(|it| is_best(&it.1)).collect();
         let only = tied.first().copied().filter(|_| tied.len() == 1);
         let chosen = fits.iter().find(|it| it.0.id == preferred && stays(&it.1)).or(only);

@@ -4,10 +4,11 @@
 use super::dictionary::{Dictionary, Match, Subject, Use, without_neutral_prefix};
 use super::document::{Document, Item, Line, as_signs};
 use super::syntax::Form;
-use super::{NAMED_MAX, unreadable};
+use super::versions::{self, Version};
+use super::{NAMED_MAX, replicas, unreadable};
 use crate::error::{Error, ErrorKind};
 use crate::names;
-use database_format::{Catalogue, Place, Product};
+use database_format::{Catalogue, Counted, Place, Product, Sign};
 use i18n::tr;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -47,6 +48,8 @@ pub enum Reason<'a> {
     /// The line has no known form, or no known value.
     Unread,
     Misspelt,
+    /// The line includes a file, which may have the setting.
+    Included,
     /// The product ignores the place. The value is there if it has a model.
     Ignored(&'a Place, Option<&'a str>),
     /// This later line of a server's own file replaces it.
@@ -71,8 +74,10 @@ pub struct Reader<'a> {
     pub unused: Vec<Unused<'a>>,
     pub has_text: bool,
     pub other_products: Vec<&'a Product>,
-    /// The remarks of the product's signs.
-    pub remarks: Vec<&'a String>,
+    /// The product's signs that the texts have.
+    pub signs: Vec<&'a Sign>,
+    /// The line of a version that has the anomaly of a caveat.
+    pub faulty_version: Option<Line>,
     /// The names of other settings.
     pub ignored: Vec<String>,
     /// The lines with names that could be secret.
@@ -88,7 +93,8 @@ impl<'a> Reader<'a> {
             unused: Vec::new(),
             has_text: false,
             other_products: Vec::new(),
-            remarks: Vec::new(),
+            signs: Vec::new(),
+            faulty_version: None,
             ignored: Vec::new(),
             skipped_lines: Vec::new(),
         }
@@ -119,7 +125,12 @@ impl<'a> Reader<'a> {
 
     /// Reads a text. Each setting that it certainly has replaces the values of earlier texts.
     pub fn read(&mut self, document: &Document, arguments: &[String]) -> Result<(), Error> {
-        self.check_signs(document, arguments)?;
+        let versions = versions::find(document, self.product);
+        self.add_signs(document, &versions, arguments)?;
+        let caveats = &self.product.caveats;
+        let faulty =
+            versions.iter().find(|it| caveats.iter().any(|own| it.is_before(&own.fixed_in)));
+        self.faulty_version = faulty.map(|it| document.line(it.line)).or(self.faulty_version);
         self.other_products.extend(document.other_products(self.catalogue, self.product)?);
         self.has_text = true;
         let dictionary = Dictionary::new(self.product, document);
@@ -151,6 +162,7 @@ impl<'a> Reader<'a> {
         }
         self.add_values(document, &found);
         self.add_omissions(document, &found);
+        self.add_counts(document);
         let is_part_of_name = |it: &Item| {
             is_understood.get(it.entry.spans[0].start) == Some(&true)
                 && dictionary.matches(it).is_empty()
@@ -163,10 +175,25 @@ impl<'a> Reader<'a> {
     }
 
     /// Fails if the text describes another architecture.
-    fn check_signs(&mut self, document: &Document, arguments: &[String]) -> Result<(), Error> {
-        let arguments = as_signs(&arguments.join(" "));
-        for sign in self.product.reading.signs.iter().filter(|it| document.has_any(&it.any)) {
-            if document.has_any(&sign.unless)
+    fn add_signs(
+        &mut self,
+        document: &Document,
+        versions: &[Version],
+        arguments: &[String],
+    ) -> Result<(), Error> {
+        let (rules, arguments) = (&self.product.reading, as_signs(&arguments.join(" ")));
+        let harmless = rules.places.iter().filter(|it| it.is_harmless).flat_map(|it| &it.within);
+        let harmless: Vec<_> = harmless.map(|it| as_signs(it)).collect();
+        for sign in &rules.signs {
+            // A standby's own connection, for example, says nothing about the clients' defaults.
+            let is_relevant = |line: &&str| {
+                sign.is_refused || !harmless.iter().any(|it| line.contains(it.as_str()))
+            };
+            let mut lines = document.signs.lines().filter(is_relevant);
+            let applies = versions.iter().any(|it| it.is_before(&sign.before))
+                || lines.any(|line| sign.any.iter().any(|it| line.contains(it.as_str())));
+            if !applies
+                || document.has_any(&sign.unless)
                 || sign.unless.iter().any(|it| arguments.contains(it.as_str()))
             {
                 continue;
@@ -174,9 +201,30 @@ impl<'a> Reader<'a> {
             if sign.is_refused {
                 return Err(unreadable(sign.text.clone()));
             }
-            self.remarks.push(&sign.text);
+            self.signs.push(sign);
         }
         Ok(())
+    }
+
+    /// Returns the value of the setting with this index where the texts omit it.
+    pub fn default_of(&self, index: usize) -> &'a str {
+        let setting = &self.product.settings[index];
+        let implied = self.signs.iter().rev().find_map(|it| it.defaults.get(&setting.name));
+        implied.unwrap_or(&setting.values[0].name)
+    }
+
+    /// Adds the numbers of replicas that the text implies.
+    fn add_counts(&mut self, document: &Document) {
+        for (index, fixed) in self.product.fixed.iter().enumerate() {
+            let counts = fixed.counted.iter().flat_map(|it| replicas::count(&document.signs, it));
+            for (line, count) in counts {
+                let (subject, count) =
+                    (Subject::Fixed(index), count.map_or_default(|it| it.to_string()));
+                let (value, line) =
+                    (self.resolve(subject, &fixed.names[0], &count), document.line(line));
+                self.add_candidate(Candidate { subject, value, line, origin: Origin::Read });
+            }
+        }
     }
 
     fn forget(&mut self, subject: Subject) {
@@ -225,7 +273,7 @@ impl<'a> Reader<'a> {
                 Subject::Setting(index)
                     if DEFAULTS.iter().any(|it| word.eq_ignore_ascii_case(it)) =>
                 {
-                    Ok(product.settings[index].values[0].name.as_str())
+                    Ok(self.default_of(index))
                 }
                 _ => self.resolve(subject, name, word),
             };
@@ -263,7 +311,7 @@ impl<'a> Reader<'a> {
     /// Adds the default of each setting that some [parts](super::document::Part) have and a similar one lacks.
     fn add_omissions(&mut self, document: &Document, found: &[(&Item, Match<'a, '_>)]) {
         let parts = document.parts(self.product);
-        for (index, setting) in self.product.settings.iter().enumerate() {
+        for index in 0..self.product.settings.len() {
             let subject = Subject::Setting(index);
             let own = found
                 .iter()
@@ -276,7 +324,7 @@ impl<'a> Reader<'a> {
             if let Some((_, line)) =
                 parts.iter().find(|it| kinds.contains(&it.0.kind) && !setters.contains(&it.0))
             {
-                let (value, line) = (Ok(setting.values[0].name.as_str()), document.line(*line));
+                let (value, line) = (Ok(self.default_of(index)), document.line(*line));
                 self.add_candidate(Candidate { subject, value, line, origin: Origin::Omitted });
             }
         }
@@ -312,6 +360,15 @@ impl<'a> Reader<'a> {
         if self.ignored.iter().any(|it| it == name) {
             return;
         }
+        if name.starts_with("include") {
+            let Product { settings, reading, .. } = self.product;
+            let own =
+                settings.iter().enumerate().filter(|it| reading.server_file.contains(&it.1.name));
+            for (index, setting) in own {
+                let (subject, name) = (Subject::Setting(index), setting.name.as_str());
+                self.add_unused(Unused { subject, name, line, reason: Reason::Included });
+            }
+        }
         let is_letter = item.entry.form == Form::Option && name.len() == 1;
         if let Some(index) = names::resembled(self.product, name) {
             let (subject, name) =
@@ -343,7 +400,9 @@ impl<'a> Reader<'a> {
                 let matters = |subject: &Subject| match *subject {
                     Subject::Setting(_) => true,
                     Subject::Fixed(index) => {
-                        !name.is_common && !self.product.fixed[index].values.is_empty()
+                        let fixed = &self.product.fixed[index];
+                        let is_list = matches!(fixed.counted, Some(Counted::List(_)));
+                        !name.is_common && !fixed.values.is_empty() && !is_list
                     }
                 };
                 if let Some(subject) =
@@ -367,7 +426,7 @@ impl Reason<'_> {
     /// Returns true if the line certainly has no effect.
     pub fn is_harmless(self) -> bool {
         match self {
-            Self::Unread | Self::Misspelt => false,
+            Self::Unread | Self::Misspelt | Self::Included => false,
             Self::Ignored(place, _) => place.is_harmless,
             Self::Replaced(_) => true,
         }

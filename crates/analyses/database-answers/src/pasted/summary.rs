@@ -42,7 +42,9 @@ pub fn describe(reader: &Reader<'_>, used: &Settings, decisions: Vec<String>) ->
                 .filter(|own| reader.unused.get(index + 1).and_then(reason).as_ref() != Some(own)),
         );
     }
-    details.extend(reader.remarks.iter().map(|&it| it.clone()));
+    let is_used = |(name, value): (&String, &String)| used.get(name) == Some(value);
+    let signs = reader.signs.iter().filter(|it| it.defaults.iter().all(is_used));
+    details.extend(signs.map(|it| it.text.clone()));
     details.extend(reader.other_products.iter().map(|it| {
         tr!(
             "The text also seems to describe {other}. These answers are only about {product}.",
@@ -51,9 +53,6 @@ pub fn describe(reader: &Reader<'_>, used: &Settings, decisions: Vec<String>) ->
     }));
     details.dedup();
     sentences.extend(details);
-    if reader.ignored.iter().any(|it| it.starts_with("include")) {
-        sentences.push(tr!("The text includes other files, which were not read.").to_owned());
-    }
     sentences.extend(skipped(&reader.skipped_lines));
     sentences.extend(reader.product.topology.clone());
     sentences
@@ -94,6 +93,9 @@ pub fn decision(name: &str, value: &str) -> String {
 /// Names a line that mentions a setting and was not used.
 pub fn unused(&Unused { name, line, reason, .. }: &Unused<'_>) -> String {
     match (reason, line) {
+        (Reason::Included, _) => {
+            tr!("The text includes other files, which were not read.").to_owned()
+        }
         (Reason::Misspelt, Some(line)) => {
             tr!("Line {line} was not used, but its name resembles {name}.")
         }

@@ -5,6 +5,7 @@
 
 use super::comparison::{Choices, Comparison};
 use super::document::Line;
+use crate::doubts::VERSION;
 use crate::error::Error;
 use crate::names;
 use crate::report::{Doubt, Report};
@@ -26,6 +27,13 @@ pub struct Suspect<'a> {
 }
 
 impl<'a> Suspect<'a> {
+    /// Returns the suspect for a version that has the anomaly of a caveat.
+    pub fn version(line: Line) -> Self {
+        let text =
+            tr!("The pasted configuration names an older version, in which this can happen.");
+        Self { name: VERSION, line, text: text.to_owned(), values: None, is_misplaced: false }
+    }
+
     /// Returns the key, unless the line cannot change any answer.
     fn key(&self) -> Option<String> {
         let value = match self.values.as_deref() {
@@ -49,6 +57,9 @@ impl<'a> Suspect<'a> {
             }
         });
         let line: Line = line.parse().ok();
+        if name == VERSION {
+            return Self::version(line);
+        }
         let text = match line {
             Some(line) => {
                 tr!("Line {line} of the pasted configuration may give {name} another value.")
@@ -93,6 +104,7 @@ pub fn doubts(
     for suspect @ Suspect { name, line, text, values, is_misplaced } in suspects {
         let mut questions = match values {
             Some(values) => comparison.worsened(all, (name, values), &doubtful)?,
+            None if *name == VERSION => comparison.worse_in_older_versions(all),
             None => comparison.not_at_their_worst(all)?,
         };
         questions.retain(|it| !is_misplaced || Question::ANOMALIES.contains(it));

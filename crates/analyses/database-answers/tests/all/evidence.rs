@@ -1,10 +1,12 @@
 //! An answer's evidence is counted from the record, and only from the same settings.
 
+use crate::real_comparison::model;
 use crate::support::{configured, select};
 use content::databases::catalogue;
 use database_answers::EvidenceKind::{Model, Seen, Tested};
 use database_answers::Question::{CutOff, Latency, LostWrite, OwnWrite, StaleRead, UndoneRead};
-use database_answers::{Catalogue, EvidenceKind, Placement, Question, Record};
+use database_answers::{Catalogue, EvidenceKind, Placement, Question, Record, Verdict};
+use std::collections::BTreeSet;
 
 const MAJORITY: &str =
     "settings causalConsistency=false readConcern=local readPreference=primary w=majority";
@@ -90,11 +92,15 @@ fn trials_that_lack_the_fault_in_question_are_no_test() {
 }
 
 #[test]
-fn a_possible_anomaly_of_a_recorded_product_names_its_fault() {
+fn a_possible_anomaly_of_a_recorded_product_names_its_fault_or_its_version() {
     let Catalogue { products, real, .. } = catalogue();
     for product in products.iter().filter(|it| real.versions.contains_key(&it.id)) {
         for statement in &product.possible {
-            assert!(!statement.needs.is_empty(), "{}", statement.text);
+            assert!(
+                !statement.needs.is_empty() || statement.version.is_some(),
+                "{}",
+                statement.text
+            );
         }
     }
 }
@@ -141,13 +147,44 @@ fn the_evidence_below_a_no_has_the_count_of_the_nearest_weak_setting() {
 }
 
 #[test]
-fn the_write_that_real_patroni_lost_is_reported_below_its_no() {
-    let start = "Seen on real PostgreSQL 18.6 when a script crashed the new primary, \
-                 but not in 6 trials of other faults (with ";
+fn the_write_that_real_patroni_lost_is_possible() {
+    let label = "Seen on real PostgreSQL 18.6 when a script crashed the new primary, \
+                 but not in 6 trials of other faults";
     for strict in ["false", "true"] {
         let arguments = format!("postgres synchronous_mode=on synchronous_mode_strict={strict}");
-        let (kind, label) = evidence(catalogue(), &arguments, LostWrite);
-        assert!(kind == Seen && label.starts_with(start), "{label}");
+        let answer = configured(&arguments).answer(LostWrite).unwrap();
+        assert_eq!((answer.answer, answer.evidence.label.as_str()), (Verdict::Possible, label));
+    }
+}
+
+#[test]
+fn no_answer_denies_an_anomaly_that_real_servers_have_shown() {
+    let Record { outcomes, trials, .. } = &catalogue().real;
+    let subjects = outcomes.iter().map(|it| (&it.product, &it.settings));
+    let subjects: BTreeSet<_> =
+        subjects.chain(trials.iter().map(|it| (&it.product, &it.settings))).collect();
+    let mut seen = 0;
+    for (product, settings) in subjects {
+        let model = model(product, settings);
+        for answer in Question::ANOMALIES.map(|it| model.answer(it).unwrap()) {
+            if answer.evidence.kind == Seen {
+                // Without a basis, the product's data does not explain the observation.
+                let is_explained = answer.answer == Verdict::Possible && answer.basis.is_some();
+                assert!(answer.answer == Verdict::Yes || is_explained, "{answer:?}");
+                seen += 1;
+            }
+        }
+    }
+    assert!(seen > 0);
+}
+
+#[test]
+fn a_real_anomaly_overrides_a_promise() {
+    let subject = ["product etcd etcd 3.4.16 client", "settings consistency=linearizable"];
+    for row in ["trials 9 lost-write=1", "outcome crashed-leader lost-write anomaly"] {
+        let data = recorded(&[subject[0], subject[1], row]);
+        let answer = select(&data, "etcd").unwrap().answer(LostWrite).unwrap();
+        assert_eq!((answer.answer, answer.evidence.kind), (Verdict::Possible, Seen), "{row}");
     }
 }
 

@@ -9,7 +9,11 @@ use database_answers::{Configuration, ErrorKind, Region, Verdict};
 #[test]
 fn a_label_names_the_limits_of_its_answer_and_each_is_explained() {
     for (arguments, question, label) in [
-        ("mongodb readConcern=majority", OwnWrite, "No (within one MongoClient; yes on 8.0)"),
+        (
+            "mongodb readConcern=majority",
+            OwnWrite,
+            "Possible (on 8.0, or with several MongoClients)",
+        ),
         ("mongodb readConcern=majority causal=true", OwnWrite, "No (within one MongoClient)"),
         ("mongodb readConcern=majority w=3", StaleRead, "Not seen in these runs (possible on 8.0)"),
         ("mysql consistency=BEFORE", CutOff, "No (a restarted member answers, but unsafely)"),
@@ -26,8 +30,8 @@ fn a_label_names_the_limits_of_its_answer_and_each_is_explained() {
         (
             "postgres synchronous_mode=on synchronous_mode_strict=true",
             LostWrite,
-            "No (unless a waiting commit is cancelled or retried; \
-             unless a new primary crashes within seconds of its promotion)",
+            "Possible (if a waiting commit is cancelled or retried; \
+             if a new primary crashes within seconds of its promotion)",
         ),
         ("cassandra", LostWrite, "Yes, and possible even with accurate clocks"),
         ("cassandra", UndoneRead, "Yes, and possible even with accurate clocks"),
@@ -49,7 +53,11 @@ fn a_label_names_the_limits_of_its_answer_and_each_is_explained() {
         let further_deployments = answer.deployments.iter().skip(1).count();
         let limits = label.split(';').count() - further_deployments;
         assert_eq!(answer.caveats.len(), limits, "{arguments}");
-        assert_ne!(answer.answer, Verdict::Possible, "{arguments}");
+        assert_eq!(
+            answer.answer == Verdict::Possible,
+            label.starts_with("Possible"),
+            "{arguments}"
+        );
     }
 }
 

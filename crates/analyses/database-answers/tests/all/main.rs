@@ -13,6 +13,7 @@ mod leaderless;
 mod mongodb;
 mod mysql;
 mod pasted;
+mod pasted_defaults;
 mod pasted_doubts;
 mod pasted_keys;
 mod pasted_wrapping;

@@ -43,13 +43,13 @@ fn a_connection_string_names_its_product_and_its_settings() {
         ("jdbc:mysql://h/app", "mysql"),
         (
             "postgresql://h/app?options=-c%20synchronous_commit%3Doff",
-            "postgres synchronous_commit=off",
+            "postgres synchronous_commit=off target_session_attrs=any",
         ),
         (
             "host=a password='x y' target_session_attrs=standby",
             "postgres target_session_attrs=standby",
         ),
-        ("postgres://h", "postgres"),
+        ("postgres://h", "postgres target_session_attrs=any"),
         ("rediss://:p@h:6380/0", "redis"),
         ("valkey://h", "redis"),
     ]);

@@ -37,8 +37,8 @@ fn assert_refused(product: &str, cases: &[(&str, &str)]) {
 
 #[test]
 fn a_setting_counts_only_where_the_product_reads_it() {
-    let members =
-        "members: [\n { _id: 0, host: 'a:1', priority: Long('1'), arbiterOnly: false }\n]";
+    let member = " { _id: 0, host: 'a:1', priority: Long('1'), arbiterOnly: false }";
+    let members = format!("members: [\n{}\n]", [member; 3].join(",\n"));
     let replica_set =
         format!("{{\n{members},\nsettings: {{ getLastErrorDefaults: {{ w: 1 }} }}\n}}");
     let defaults = "{\n defaultReadConcern: { level: 'majority' },\n defaultWriteConcern: {\n  w: 'majority'\n },\n defaultWriteConcernSource: 'implicit'\n}";

@@ -84,11 +84,13 @@ pub fn excludes_double_failover(model: &Configuration<'_>, question: Question) -
     caveats.any(|it| it.needs.contains(&UntriedFault::DoubleFailover))
 }
 
-/// Returns true if an answer allows for its anomaly on one version of the servers. No other limit
+/// Returns true if the product's data allows for an anomaly on one version of the servers. No limit
 /// of a "No" excuses an anomaly, because the real clients stay within those limits.
 pub fn admits(model: &Configuration<'_>, question: Question, version: &str) -> bool {
+    let mut possible = model.applicable(&model.product.possible, question);
     version_caveat(model, question, version)
-        || matches!(answer(model, question).answer, Verdict::Yes | Verdict::Possible)
+        || possible.any(|it| it.version.is_none())
+        || answer(model, question).answer == Verdict::Yes
 }
 
 /// Describes each outcome and each random trial that contradicts an answer.

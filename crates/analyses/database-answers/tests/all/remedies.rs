@@ -16,7 +16,9 @@ fn a_remedy_names_the_difference_of_mongodb_8_0() {
         "With readConcern=majority, the answer becomes “No”, but you then risk the following: \
          reads that miss your own write on MongoDB 8.0."
     );
-    assert!(remedy("mongodb w=1 readConcern=majority", OwnWrite).contains("yes on 8.0"));
+    // With w=majority alone, the anomaly would still be possible on 8.0.
+    let text = remedy("mongodb w=1 readConcern=majority", OwnWrite);
+    assert!(text.contains("“No (within one MongoClient)”"), "{text}");
     assert!(!remedy("mongodb causal=true", UndoneRead).contains("8.0"));
     // Of two equally small changes, this one also helps on 8.0.
     let answer = ask(catalogue(), "mongodb readConcern=majority readPreference=nearest", OwnWrite);
@@ -64,7 +66,7 @@ fn a_read_only_start_is_the_remedy_for_mysqls_lost_write() {
 
 #[test]
 fn a_remedy_quotes_the_limits_that_real_servers_have_shown() {
-    assert!(remedy("postgres", LostWrite).contains("unless a new primary crashes"));
+    assert!(remedy("postgres", LostWrite).contains("if a new primary crashes"));
     assert!(remedy("mysql", UndoneRead).contains("unless all members crash"));
 }
 
