@@ -217,7 +217,7 @@ function command(args, input, warn) {
   return stdout;
 }
 
-const STORY_WARNING = /^warning: standard input:\d+: .*$/gm;
+const STORY_WARNING = /^warning: .*?:\d+: .*$/gm;
 const LINK_WARNING = /(?<=^note: ).*$/gm;
 
 /** Replaces the place in the result of `storyFile` with the number of its step. @param {string} message */
@@ -329,7 +329,11 @@ function drawOrWarn(model, story, warn) {
 /** Reads a story file, and returns its attributes, title and list of steps. @param {string} name `FILE` or `FILE#ID` @param {string} folder */
 function readStory(name, folder) {
   const [file, id] = name.split("#");
-  const html = command(["story", "embed", resolve(folder, file), ...(id ? [`--example=${id}`] : [])]);
+  // The printed steps would not show that a file without `version` has the runs of an earlier release.
+  const requireVersion = (/** @type {string} */ warning) => {
+    if (/:\d+: version: /.test(warning)) throw new Error(warning.replace("bivalent: warning: ", ""));
+  };
+  const html = command(["story", "embed", resolve(folder, file), ...(id ? [`--example=${id}`] : [])], undefined, requireVersion);
   if (html === null) throw new Error("the option story needs the command bivalent on the PATH");
   const { src, ...attributes } = attributesOf(/<bivalent-figure([^>]*)>/.exec(html)[1]);
   // The directive chooses the figure's form.

@@ -48,8 +48,9 @@ const NOTES: &str = "\
 A story is a TOML file with captioned steps. \"Make a story\" in a diagram's Share dialog writes
 one. An invalid file gives status 3, with the file and the line. An expected fact that is false
 gives status 1. In `check`, so do expected wording that is not found and a likely mistake, such as
-an unused name, unless you pass --no-strict. The other actions warn about these, unless you pass
---strict. A highlight that is not drawn gives a warning, or status 1 with --strict-highlights.
+an unused name or a missing version that matters, unless you pass --no-strict. The other actions
+warn about these, unless you pass --strict. A highlight that is not drawn gives a warning, or
+status 1 with --strict-highlights.
 Run `bivalent story ACTION --help` for the options of an action.
 
 Examples:

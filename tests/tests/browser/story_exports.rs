@@ -16,6 +16,7 @@ use std::path::Path;
 use suite::browser::{BrowserConfig, Capability, Screen, Theme};
 
 pub(crate) const STORY: &str = r#"
+version = 1
 [[examples]]
 title = "A </script> & a partition"
 link = "cap?mode=ap&pace=manual&clients=2&part=none&len=2s&ev=pCD@0.5,ic1-1@0.6,ic2-0@1"

@@ -11,6 +11,7 @@ use suite::browser::{BrowserConfig, Capability, Screen, Theme};
 use suite::site;
 
 const STORY: &str = r#"
+version = 1
 [[examples]]
 title = "DER PREIS"
 link = "quorums?r=2&w=2&jitter=0%25&pace=manual&values=ordered&len=1s&ev=ic1-1@0.05,pAB@0.3,ic1-1@0.35,ic3-0@0.5,h@0.7"

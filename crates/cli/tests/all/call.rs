@@ -51,3 +51,26 @@ pub fn folder(name: &str) -> PathBuf {
     fs::create_dir_all(&folder).expect("a folder");
     folder
 }
+
+/// Copies the folder of a recorded story file into the temporary folder `name`, and takes the
+/// upgrade step for a story without `version`. Returns the path of the file's copy.
+pub fn upgraded_story(path: &str, name: &str) -> String {
+    let (original, copy) = (root().join(path), folder(name));
+    for file in fs::read_dir(original.parent().expect("a folder")).expect(path) {
+        let file = file.expect("a file");
+        fs::copy(file.path(), copy.join(file.file_name())).expect("a copy");
+    }
+    let copy = copy.join(original.file_name().expect("a name"));
+    fs::write(&copy, with_version_1(&fs::read_to_string(original).expect(path))).expect("a file");
+    copy.display().to_string()
+}
+
+/// Adds `version = 1` to a story file without a version. It shares the line of a first comment, so
+/// that the other lines keep their numbers.
+pub fn with_version_1(text: &str) -> String {
+    if text.lines().any(|line| line.starts_with("version =")) {
+        return text.to_owned();
+    }
+    let separator = if text.starts_with('#') { " " } else { "\n" };
+    format!("version = 1{separator}{text}")
+}

@@ -138,14 +138,14 @@ fn render_draws_a_label_and_warns_of_unknown_ids_and_of_a_text_that_is_cut_short
 fn a_story_is_checked_for_its_labels() {
     let check = |panes: &str, text: &str| {
         let file = format!(
-            "[[examples]]\ntitle = \"Modes\"\nlink = \"modes?panes={panes}\"\n\
+            "version = 1\n[[examples]]\ntitle = \"Modes\"\nlink = \"modes?panes={panes}\"\n\
              names.normal = \"{text}\"\nat = \"0.5s\"\ncaption = \"All is well.\""
         );
         call(&["story", "check", "-"], file.as_bytes()).err
     };
     assert_eq!(check(SUMMARY, "Target"), "");
     let cut = check(SUMMARY, WIDE_LABEL);
-    assert!(cut.contains(":4: ") && cut.contains("label normal does not fit"), "{cut}");
+    assert!(cut.contains(":5: ") && cut.contains("label normal does not fit"), "{cut}");
     assert!(check("timeline", "Target").contains("no step shows the label normal"));
 }
 

@@ -1,6 +1,6 @@
 //! A story that was valid in a release stays valid, and a false claim never passes.
 
-use crate::call::{Output, call, folder, root};
+use crate::call::{Output, call, folder, root, upgraded_story, with_version_1};
 use catalogue::ENTRIES;
 use content::lessons;
 use content::story::{self, ProblemKind};
@@ -13,7 +13,7 @@ use std::{env, fs};
 const REDRAWN: &str = "tests/compatibility/files-0.2.0/stories/redrawn.toml";
 
 /// The kinds of recorded files, by release.
-const FOLDERS: [(&str, &[&str]); 7] = [
+const FOLDERS: [(&str, &[&str]); 8] = [
     ("0.2.0", &["stories", "incidents", "lessons"]),
     ("0.3.0", &["stories", "incidents"]),
     ("0.4.0", &["stories", "incidents"]),
@@ -21,6 +21,7 @@ const FOLDERS: [(&str, &[&str]); 7] = [
     ("0.6.0", &["incidents"]),
     ("0.8.0", &["stories", "incidents", "lessons"]),
     ("0.9.0", &["lessons"]),
+    ("0.10.0", &["stories", "incidents", "lessons"]),
 ];
 
 /// Returns each story in the recorded files of a kind, with the name of its file. Other tests play
@@ -35,7 +36,9 @@ fn recorded_stories(release: &str, kind: &str) -> Vec<(String, story::Story)> {
         let current = root().join("content").join(kind).join(file.file_name());
         let current = fs::read_to_string(current).unwrap_or_default();
         let sources = text.split("[[examples]]").skip(1);
-        for (story, source) in story::parse(&text).expect(&name).into_iter().zip(sources) {
+        for (story, source) in
+            story::parse(&with_version_1(&text)).expect(&name).into_iter().zip(sources)
+        {
             // The tasks of a lesson follow its last example.
             if !current.contains(source.split("[[tasks]]").next().unwrap_or(source)) {
                 stories.push((name.clone(), story));
@@ -71,7 +74,8 @@ fn the_recorded_story_lesson_and_incident_files_are_valid() {
 
 #[test]
 fn a_highlight_that_is_not_drawn_is_a_warning_even_in_a_strict_check() {
-    let Output { status, err, .. } = call(&["story", "check", REDRAWN, "--strict"], b"");
+    let file = upgraded_story(REDRAWN, "redrawn-story");
+    let Output { status, err, .. } = call(&["story", "check", &file, "--strict"], b"");
     assert_eq!(status, 0, "{err}");
     assert!(
         err.lines().all(|line| line.starts_with("warning: ") && line.contains(": highlight: "))
@@ -79,7 +83,7 @@ fn a_highlight_that_is_not_drawn_is_a_warning_even_in_a_strict_check() {
     assert!(err.contains("\"control:down\" is not shown; the controls are "), "{err}");
     assert!(err.contains("does not have \"o:54\"; it has: "), "{err}");
     for (flag, status) in [("--strict", 0), ("--strict-highlights", 1)] {
-        let embed = call(&["story", "embed", REDRAWN, "--example", "operation", flag], b"");
+        let embed = call(&["story", "embed", &file, "--example", "operation", flag], b"");
         assert_eq!(embed.status, status, "{}", embed.err);
         assert!(embed.out.contains("data-highlight=\"o:54\""), "{}", embed.out);
     }
@@ -129,7 +133,7 @@ fn no_spelling_of_a_status_lets_a_false_claim_pass() {
             )
         };
         let file = format!(
-            "[[examples]]\ntitle = 'Claims'\nlink = 'cap?mode={mode}&pace=manual&clients=2&part=none\
+            "version = 1\n[[examples]]\ntitle = 'Claims'\nlink = 'cap?mode={mode}&pace=manual&clients=2&part=none\
              &len=2s&ev=ic1-0@0.4,pCD@0.5,ic1-1@0.6,ic2-0@1'\nsteps = [\n{}]",
             claims.iter().map(step).collect::<String>()
         );
@@ -139,7 +143,7 @@ fn no_spelling_of_a_status_lets_a_false_claim_pass() {
         let fails = |(_, line): &(&&str, usize)| {
             err.lines().any(|message| message.starts_with(&format!("standard input:{line}: ")))
         };
-        let first_step_line = 5;
+        let first_step_line = 6;
         let failed: Vec<_> =
             claims.iter().zip(first_step_line..).filter(fails).map(|(it, _)| *it).collect();
         assert_eq!(failed, [false_claims, &others].concat(), "{err}");

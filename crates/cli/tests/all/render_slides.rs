@@ -12,6 +12,7 @@ const BANK: &str = include_str!("bank.toml");
 
 /// Two steps at the start of a run, so that the animation has few pictures.
 const SHORT: &str = r#"
+version = 1
 [[examples]]
 title = "Short"
 link = "cap?len=2s"

@@ -1,6 +1,6 @@
 //! `bivalent story`, on the story in the manual.
 
-use crate::call::{call, folder};
+use crate::call::{call, folder, with_version_1};
 use crate::manual::read;
 use std::fs;
 use std::path::Path;
@@ -73,8 +73,8 @@ fn a_problem_has_its_status_file_and_line() {
 
 #[test]
 fn a_story_of_0_2_0_with_outdated_wording_is_shown_but_fails_the_check() {
-    let (dir, file) =
-        (folder("story-reworded"), read("tests/compatibility/files-0.2.0/book/reworded.toml"));
+    let dir = folder("story-reworded");
+    let file = with_version_1(&read("tests/compatibility/files-0.2.0/book/reworded.toml"));
     let (status, _, errors) = story(&dir, &file, &["check"]);
     assert!(status == 1 && errors.contains("with --no-strict"), "{errors}");
     let link = ["link", "--base", "https://example.org/"];
@@ -99,7 +99,7 @@ fn a_claim_without_evidence_fails_the_check_but_the_story_is_shown() {
         (&format!("{idle}&stored=on"), 2, "event = 'written'", "only the hidden write"),
     ] {
         let file = format!(
-            "[[examples]]\ntitle = 'T'\nlink = '{link}'\nat = '{at}s'\ncaption = 'C'\n\
+            "version = 1\n[[examples]]\ntitle = 'T'\nlink = '{link}'\nat = '{at}s'\ncaption = 'C'\n\
              expect.{expectation}"
         );
         for (args, expected) in

@@ -37,7 +37,7 @@ fn an_authors_alt_text_replaces_the_description_and_a_question_hides_the_result(
     let out = assert_has(&["--images", "."], &[]);
     assert_eq!(out.matches("Result: ").count(), 1, "only the second step has no question: {out}");
 
-    let story = "[[examples]]\ntitle = 'T'\nlink = 'cap?len=1s'\ncaption = 'C'\nalt = 'Fünf & <5>'";
+    let story = "version = 1\n[[examples]]\ntitle = 'T'\nlink = 'cap?len=1s'\ncaption = 'C'\nalt = 'Fünf & <5>'";
     let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("alt-story.toml");
     std::fs::write(&file, story).expect("written");
     let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));

@@ -7,6 +7,7 @@ use std::path::Path;
 use std::process::Command;
 
 const STORY: &str = r#"
+version = 1
 [[examples]]
 title = "</title> & {{figure}}"
 link = "cap?len=1s"

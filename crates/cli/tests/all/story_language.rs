@@ -177,7 +177,7 @@ fn an_offline_file_has_its_language_and_its_messages() {
     crate::story_html::write_site(&project.0.join("dist"), "cap");
     let link = STORY.lines().find(|line| line.starts_with("link")).expect("a link");
     let story = STORY
-        .replace(link, "link = 'cap?len=1s'")
+        .replace(link, "link = 'cap?v=1&len=1s'")
         .replace("expect.result", "alt")
         .replace("names", "# ");
     project.write("src/preis.toml", &story);
@@ -238,7 +238,7 @@ fn the_extension_of_a_translation_may_be_in_capitals() {
 
 #[test]
 fn bold_text_may_start_and_end_with_chinese_punctuation() {
-    let story = "[[examples]]\ntitle = 'T'\nlink = 'cap?len=1s'\nmarkdown = true\n\
+    let story = "version = 1\n[[examples]]\ntitle = 'T'\nlink = 'cap?len=1s'\nmarkdown = true\n\
                  caption = '这就是**“过期读”**的根源，\\*不是\\*`读*。`'";
     let html = Project::new("bold", story, "").story("embed");
     assert_has(

@@ -4,7 +4,7 @@
 //! caption are its opening moment, which precedes its steps. A link such as `cap?n=5` identifies a
 //! run. "The element" is `<bivalent-figure>`, which plays a story in a web page.
 //!
-//! A file is deserialized three times: for its version, for its contents, and for the line numbers
+//! A file is deserialized separately for its version, for its contents, and for the line numbers
 //! that messages cite.
 
 pub mod html;
@@ -72,6 +72,11 @@ pub struct Story {
     key_lines: BTreeMap<String, usize>,
     /// The warnings that parsing found in this story's lines.
     warnings: Vec<Problem>,
+    /// If the file has no `version`, the same story as the newest version reads it.
+    /// [`Story::resolve`] compares the two.
+    newest_reading: Option<Box<Self>>,
+    /// The warning that those two readings differ.
+    version_warning: Option<Problem>,
 }
 
 /// A problem on a line of a story file or a challenge file.
@@ -195,6 +200,16 @@ pub fn parse(text: &str) -> Result<Vec<Story>, Problem> {
 pub(crate) fn parse_with_account(text: &str) -> Result<(Vec<Story>, Option<Account>), Problem> {
     let text = text.trim_start_matches(BYTE_ORDER_MARK);
     let version = Version::of(text)?;
+    let (mut stories, incident) = parse_as(text, version.unwrap_or(Version::First))?;
+    if version.is_none() {
+        for (story, newest) in stories.iter_mut().zip(parse_as(text, Version::Second)?.0) {
+            story.newest_reading = Some(Box::new(newest));
+        }
+    }
+    Ok((stories, incident))
+}
+
+fn parse_as(text: &str, version: Version) -> Result<(Vec<Story>, Option<Account>), Problem> {
     let outline: Outline = deserialize(text)?;
     if outline.examples.is_empty() {
         let message = "the file has no story; a story starts with the line [[examples]]";
@@ -302,6 +317,8 @@ impl Story {
             inherits_moment: Vec::new(),
             key_lines,
             warnings: Vec::new(),
+            newest_reading: None,
+            version_warning: None,
         })
     }
 

@@ -346,6 +346,10 @@ fn a_story_file_supplies_the_link_the_names_and_the_steps() {
         let found = expand_story(&story.replace(old, new), HTML).expect_err(new).remove(0);
         assert!(found.line == 2 && found.message.contains(message), "{found:?}");
     }
+    let typed = "[[examples]]\ntitle = 'T'\nlink = 'cap'\nat = '1.3s'\ncaption = 'C'";
+    let message = expand_story(typed, HTML).expect_err("a missing version").remove(0).message;
+    assert!(message.contains("version = 1") && message.contains("version = 2"), "{message}");
+    assert_eq!(expand_story(&format!("version = 1\n{typed}"), HTML).err(), None);
     fs::remove_dir_all(&folder).expect("the folder");
     assert!(error(&block("story = \"missing.toml\"")).1.contains("cannot read missing.toml"));
     assert!(error(&block("cap\nstory = \"raft.toml\"")).1.contains("its own link"));
@@ -353,8 +357,13 @@ fn a_story_file_supplies_the_link_the_names_and_the_steps() {
 
 #[test]
 fn a_chapter_of_release_0_2_0_builds_after_a_rewording_unless_a_fact_is_false() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/compatibility/files-0.2.0/book");
-    let chapter = fs::read_to_string(format!("{folder}/reworded.md")).expect("the chapter");
+    let book = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/compatibility/files-0.2.0/book");
+    let read = |name| fs::read_to_string(format!("{book}/{name}")).expect(name);
+    let chapter = read("reworded.md");
+    let folder = std::env::temp_dir().join(format!("mdbook-reworded-{}", std::process::id()));
+    fs::create_dir_all(&folder).expect("a folder");
+    let story = format!("version = 1\n{}", read("reworded.toml"));
+    fs::write(folder.join("reworded.toml"), story).expect("a file");
     let warnings = RefCell::default();
     let strict = OutputTarget { folder: Some(folder.as_ref()), ..HTML };
     let lenient = OutputTarget { warnings: Some(&warnings), ..strict };
@@ -365,6 +374,7 @@ fn a_chapter_of_release_0_2_0_builds_after_a_rewording_unless_a_fact_is_false() 
     for (old, new) in [("violated", "holds"), ("100 percent", "90 percent")] {
         assert_eq!(expand(&chapter.replace(old, new), lenient).expect_err(new).len(), 1);
     }
+    fs::remove_dir_all(&folder).expect("the folder");
 }
 
 #[test]

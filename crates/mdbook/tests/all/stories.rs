@@ -6,6 +6,8 @@ use content::lessons;
 use mdbook_bivalent::{OutputTarget, Site, expand, expand_in};
 use pulldown_cmark::{Event, Parser, Tag};
 use std::cell::RefCell;
+use std::fs;
+use std::path::Path;
 
 fn strict_book(html: bool) -> OutputTarget<'static> {
     OutputTarget {
@@ -91,15 +93,19 @@ fn mdbook_draws_the_moment_at_which_the_figure_opens() {
 fn mdbook_warns_of_a_highlight_that_is_not_drawn_even_in_a_strict_book() {
     let chapter = "```bivalent\ncap?len=1s\ncompact\n<ol slot=\"steps\">\n\
                    <li data-highlight=\"n:A n:Z\">One.</li>\n<li>Two.</li>\n</ol>\n```\n\n\
-                   ```bivalent\nstory = \"compatibility/files-0.2.0/stories/redrawn.toml#operation\"\n```\n";
+                   ```bivalent\nstory = \"redrawn.toml#operation\"\n```\n";
     let warnings = RefCell::default();
-    let book = OutputTarget { highlight_warnings: Some(&warnings), ..strict_book(true) };
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR"));
+    let story = include_str!("../../../../tests/compatibility/files-0.2.0/stories/redrawn.toml");
+    fs::write(folder.join("redrawn.toml"), format!("version = 1\n{story}")).expect("a file");
+    let strict = OutputTarget { folder: Some(folder), ..strict_book(true) };
+    let book = OutputTarget { highlight_warnings: Some(&warnings), ..strict };
     let html = expand(chapter, book).expect("a valid chapter");
     assert_eq!(html.matches(" compact=\"\"").count(), 1, "only the first block asks for it");
     let warnings = warnings.take();
     assert_eq!(warnings.iter().map(|warning| warning.line).collect::<Vec<_>>(), [5, 11]);
     assert!(warnings[0].message.starts_with("step 1: highlight: "), "{warnings:?}");
-    assert_eq!(expand(chapter, strict_book(true)).expect_err("strict highlights").len(), 2);
+    assert_eq!(expand(chapter, strict).expect_err("strict highlights").len(), 2);
 }
 
 #[test]

@@ -76,9 +76,22 @@ impl Story {
     pub fn play_once(
         &self,
         entries: &[&Entry],
+        visit: impl FnMut(ReachedStep<'_>),
+    ) -> Result<Vec<Problem>, Problem> {
+        // A step may be invalid only because the file lacks its version.
+        self.play_steps(entries, visit).map_err(|error| match &self.version_warning {
+            Some(it) => Problem { message: format!("{}; {}", error.message, it.message), ..error },
+            None => error,
+        })
+    }
+
+    fn play_steps(
+        &self,
+        entries: &[&Entry],
         mut visit: impl FnMut(ReachedStep<'_>),
     ) -> Result<Vec<Problem>, Problem> {
         let mut problems = [self.warnings.clone(), self.static_warnings()].concat();
+        problems.extend(self.version_warning.clone());
         let mut step_index = 0;
         for steps in self.steps.chunk_by(|a, b| a.shares_figure_with(b, entries)) {
             let line = self.lines[step_index];

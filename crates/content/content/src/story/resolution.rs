@@ -32,8 +32,13 @@ impl Step {
 
 impl Story {
     /// Gives each step that has no `at` or no `view` the moment or the view of its link, and sets
-    /// [`Story::params`]. Call this after parsing a file that an author has written.
+    /// [`Story::params`]. Notes if the file needs a `version`. Call this after parsing a
+    /// file that an author has written.
     pub fn resolve(&mut self, entries: &[&Entry]) {
+        if let Some(mut newest) = self.newest_reading.take() {
+            newest.resolve(entries);
+            self.version_warning = self.compare_readings(&newest, entries);
+        }
         let diagram = Link::parse(&self.steps[0].link).0.diagram;
         if let Some(entry) = entries.iter().find(|entry| entry.id == diagram)
             && let Some(keys) = &self.controls

@@ -102,7 +102,10 @@ fn malformed(message: &str, line: &str) -> Option<String> {
         );
     }
     if line.starts_with('<') || line == "{" {
-        return Some("this is not TOML; a story file starts with the line [[examples]]".to_owned());
+        return Some(
+            "this is not TOML; a story file starts with the lines version = 2 and [[examples]]"
+                .to_owned(),
+        );
     }
     malformed_toml(message, line)
 }
