@@ -43,13 +43,14 @@ export class HistoryCheck {
      */
     constructor(bytes: Uint8Array | number[]);
     /**
-     * Parses the history. Every option but `model` may be empty. The page receives messages with the
-     * `fraction` of the work that is done.
+     * Parses the history. `options` has the text of each of the page's fields, by its id. Every
+     * option but `model` may be empty. The page receives messages with the `fraction` of the work
+     * that is done.
      *
      * # Errors
      * Fails if an option is invalid, or if the history is empty or malformed.
      */
-    start(model: string, init: string, isolation: string, order: string, key: string, refusal: string): void;
+    start(options: Record<string, string>): void;
     /**
      * Lists the operations and faults in a window.
      *

@@ -17,7 +17,7 @@ use crate::text::wrapped;
 use anyhow::{Result, anyhow, bail};
 use consistency::Budget;
 use consistency::history::transactions::IsolationLevel as Isolation;
-use consistency::import::{CheckOptions, EventOrder, Format, Interface, ModelName};
+use consistency::import::{CheckOptions, EventOrder, Format, Interface, ModelName, NilReads};
 use figure::VerdictStatus;
 use history_report::{ImportError, ImportedHistory, JsonReport, KnownVerdict};
 use machine::{Progress, Time};
@@ -43,6 +43,11 @@ pub struct Args {
     /// 0, depending on the model; a bank's total is inferred
     #[arg(long, value_name = "VALUE", verbatim_doc_comment, allow_negative_numbers = true)]
     init: Option<String>,
+    /// The meaning of a read of nil from a register or a counter: check if
+    /// it found no value, or skip if its result is unknown, as in Jepsen.
+    /// With auto and --init, a pass that depends on this meaning is unknown
+    #[arg(long, verbatim_doc_comment, value_name = "MODE", default_value = "auto", hide_possible_values = true, value_parser = parsers::one_of(&NilReads::ALL))]
+    nil_reads: NilReads,
     /// The field or column that holds the key, if its name is not key. With
     /// none, no field does. With value, the value of a lock's operation
     /// names the lock
@@ -106,9 +111,9 @@ Models:
   list-append      transactions that append to lists and read them
   rw-register      transactions that write unique values and read them
 
-A final read has :final? true, as in Maelstrom. For adds and reads, auto chooses g-counter or
-pn-counter if the reads return numbers. Otherwise it chooses g-set, unless the history plainly
-passes the model set. Use --model counter or --model set to forbid stale reads.
+A final read has :final? true, as in Maelstrom. For adds and reads, a final read makes auto choose
+g-set, g-counter or pn-counter. Without one, a history that passes only such a model is unknown
+until you choose the model.
 
 A transaction is an operation named txn. The models list-append and rw-register are checked against
 these isolation levels, roughly from weak to strong: read-uncommitted, read-committed, read-atomic,
@@ -125,7 +130,7 @@ not linearizable, the output includes a counterexample: the smallest set of cont
 that the search could find.
 
 Examples:
-  bivalent judge store/latest/history.edn --model cas-register --init 0
+  bivalent judge store/latest/history.edn --model cas-register --init 0 --nil-reads skip
   bivalent judge jepsen.log --model register --budget 5min
   my-test | bivalent judge - --model kv --json
   bivalent judge history.edn --model list-append --isolation snapshot-isolation";
@@ -159,6 +164,7 @@ impl Args {
             order: self.order,
             key: self.key.as_deref(),
             refusal: self.refusal.as_deref(),
+            nil_reads: self.nil_reads,
             interface: Interface::Command,
             budget: Budget { steps: u64::MAX, bytes: BYTES_MAX },
         }

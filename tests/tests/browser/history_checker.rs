@@ -156,6 +156,13 @@ fn an_example_selects_its_model_and_a_dropped_file_resets_only_that() {
     reader.wait_for_verdict_on("skew.edn", "holds");
     assert_eq!(reader.value_of("model"), "auto");
     assert_eq!(reader.value_of("isolation"), "snapshot-isolation");
+    for (file, tone) in
+        [("register-stale-read.edn", "violated"), ("list-append-write-skew.edn", "holds")]
+    {
+        reader.select_option("example", file);
+        reader.wait_for_verdict_on(file, tone);
+        assert_eq!(reader.value_of("isolation"), "snapshot-isolation");
+    }
     assert_eq!(reader.console_errors(), [""; 0]);
 }
 
@@ -291,7 +298,7 @@ fn a_short_history_is_a_link_and_links_to_the_former_dialog_still_open() {
     reader.check_history(FRESH);
     reader.wait_for_text("#headline", VALID);
     let keys = reader.copy_history_link();
-    let legacy_keys = keys.replace("&isolation=&order=&key=&refusal=", "");
+    let legacy_keys = keys.replace("&isolation=&order=&key=&refusal=&nil-reads=", "");
     for address in [format!("check/#{keys}"), format!("cap/?mode=cp#judge?{legacy_keys}")] {
         reader.open("about:blank");
         reader.open(&format!("{}{address}", site::url()));
@@ -351,7 +358,7 @@ fn a_reload_keeps_the_readers_own_history() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn the_options_that_the_reader_has_set_apply_to_the_next_file() {
+fn the_options_that_the_reader_has_set_on_an_example_apply_to_the_next_file_only() {
     for (id, value, history, tone) in
         [("init", "0", READS_ZERO, "holds"), ("model", "set", STALE_SET, "violated")]
     {
@@ -364,7 +371,24 @@ fn the_options_that_the_reader_has_set_apply_to_the_next_file() {
         reader.reload();
         reader.wait_for_verdict_on("own.log", tone);
         assert_eq!(reader.value_of(id), value);
+        reader.drop_file("other.log", history);
+        reader.wait_for_verdict_on("other.log", "unknown");
     }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_lost_value_passes_only_while_the_reader_skips_reads_of_nil() {
+    let lost = format!("{FRESH}0 :invoke :read nil\n0 :ok :read nil\n");
+    let reader = Reader::open_checker();
+    reader.check_history(&lost);
+    reader.select_option("init", "0");
+    reader.wait_for_text("#headline", "“Reads of nil: skip”");
+    reader.select_option("nil-reads", "skip");
+    reader.wait_for_text("#headline", "The check skipped 1 read of nil");
+    reader.check_history(&lost);
+    reader.wait_for_verdict_on("the text below", "violated");
+    assert_eq!([reader.value_of("init"), reader.value_of("nil-reads")], ["", ""]);
 }
 
 #[test]
@@ -383,13 +407,13 @@ fn the_options_of_a_link_follow_the_fields_and_apply_only_to_its_history() {
     reader.select_option("model", "cas-register");
     reader.reload();
     reader.wait_for_text("#coverage", "The model is cas-register.");
-    // An edit keeps the link's option, and still does not make it the reader's.
+    // An edit keeps the options, which still belong to this history.
     reader.type_into("#text", " ");
     reader.reload();
     reader.wait_for_verdict_on("the text below", "holds");
     reader.drop_file("own.log", READS_ZERO);
     reader.wait_for_text("#source", "own.log");
-    assert_eq!([reader.value_of("model"), reader.value_of("init")], ["cas-register", ""]);
+    assert_eq!([reader.value_of("model"), reader.value_of("init")], ["auto", ""]);
     reader.wait_for_text("main", "which no operation had written");
 }
 

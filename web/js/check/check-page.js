@@ -5,7 +5,18 @@ import { Job } from "../workers/job.js";
 import { DROPPED, takeOver } from "./handover.js";
 import { linkTo, readLink } from "./history-link.js";
 import { HistoryPane, SHOWN_MAX } from "./history-pane.js";
-import { DEFAULTS, OPTION_IDS, options, optionsIn, presetIds, resetPresets, setOptions, watchOptions } from "./options.js";
+import {
+  bindOptions,
+  boundIds,
+  DEFAULTS,
+  HISTORY_IDS,
+  OPTION_IDS,
+  options,
+  optionsIn,
+  resetBoundOptions,
+  setOptions,
+  watchOptions,
+} from "./options.js";
 import { count, megabytes, part } from "./parts.js";
 import { clearFindings, showHeadline, showResult } from "./result.js";
 import { Viewer } from "./viewer.js";
@@ -120,8 +131,7 @@ async function search(own) {
   /** @type {Worker | null} */ (own.worker)?.addEventListener("message", ({ data }) => {
     if (own === job && "fraction" in data) showProgress(tr("The page is reading the history."), data.fraction);
   });
-  const { model, init, isolation, order, key, refusal } = options();
-  await own.ask("start", model, init, isolation, order, key, refusal);
+  await own.ask("start", options());
   let deadline = performance.now() + BUDGET;
   /** @type {import("../../types/page.d.ts").KnownVerdict | undefined} */
   let verdict;
@@ -156,7 +166,8 @@ function leaveLink() {
  */
 function checkOwn(history, file) {
   leaveLink();
-  resetPresets();
+  resetBoundOptions();
+  bindOptions();
   pane.show(history, file);
   pane.save(true);
   check();
@@ -168,7 +179,7 @@ const checkFile = (file) => checkOwn({ name: file.name, text: null, isFile: true
 /**
  * Checks the history of an example or a link.
  * @param {URLSearchParams} keys
- * @param {unknown} state the state of the address, which lists the preset options if the reader has set others
+ * @param {unknown} state the state of the address, which lists the bound options if the reader has set others
  */
 async function checkLinked(keys, state) {
   const isExample = !keys.has("history");
@@ -178,7 +189,8 @@ async function checkLinked(keys, state) {
   const model = part("example").selectedOptions[0]?.dataset.model;
   if (!model) part("example").value = "";
   pane.openLinked();
-  setOptions(optionsIn(keys, { ...DEFAULTS, model: model ?? DEFAULTS.model }), Array.isArray(state) ? state : OPTION_IDS);
+  const bound = isExample ? HISTORY_IDS : OPTION_IDS;
+  setOptions(optionsIn(keys, { ...DEFAULTS, model: model ?? DEFAULTS.model }), Array.isArray(state) ? state : bound);
   const file = await (isExample ? model && fetchExample(name) : readLink(keys).catch(() => null));
   if (isSuperseded()) return;
   if (!file) return fail(isExample ? tr("The example {name} could not be loaded.", { name }) : tr("The history in the link is damaged."));
@@ -195,6 +207,7 @@ async function fetchExample(name) {
 
 function chooseExample() {
   const keys = new URLSearchParams({ example: part("example").value });
+  if (options().isolation && !boundIds().includes("isolation")) keys.set("isolation", options().isolation);
   // The list's heading stands for the reader's own history.
   const address = keys.get("example") ? `#${keys}` : location.pathname + location.search;
   // Back returns to the history that was shown before the examples.
@@ -236,8 +249,9 @@ function outdate(title) {
 
 function edited() {
   leaveLink();
-  // An edited example or link keeps its options, but another history does not inherit them.
-  if (isReplacing) resetPresets();
+  // An edited history keeps its options, but another history does not inherit them.
+  if (isReplacing || pane.isEmpty) resetBoundOptions();
+  if (field.value.trim()) bindOptions();
   pane.show({ name: null, text: field.value });
   pane.save(isReplacing);
   isReplacing = true;
@@ -252,7 +266,7 @@ function optionChanged(isComplete) {
   const keys = new URLSearchParams(currentAddress().hash.slice(1));
   if (part("example").value) keys.set("example", part("example").value);
   for (const [id, value] of Object.entries(options())) keys.set(id, value);
-  if (pane.isLinked) replaceAddress(`#${keys}`, presetIds());
+  if (pane.isLinked) replaceAddress(`#${keys}`, boundIds());
   else pane.save();
   // A history that is still loading will be checked with the new options.
   if (pane.isEmpty) return;
@@ -335,5 +349,5 @@ part("cancel").onclick = () => {
 };
 part("copy-link").onclick = copyLink;
 part("example").onchange = chooseExample;
-watchOptions(optionChanged);
+watchOptions(optionChanged, () => pane.isEmpty || part("example").value !== "");
 openAddress(history.state);

@@ -1,10 +1,10 @@
-// The history that the page shows, and its draft. A draft is JSON with the history and its options.
+// The history that the page shows, and its draft. A draft is JSON with the history, its options, and the ids of the bound ones as `preset`.
 
 import { byLines, connectDraftControls } from "../drafts/controls.js";
 import { DraftKeeper } from "../drafts/keeper.js";
 import { draftStore } from "../drafts/store.js";
 import { text } from "../figure/shell.js";
-import { options, presetIds, setOptions } from "./options.js";
+import { boundIds, HISTORY_IDS, options, setOptions } from "./options.js";
 import { megabytes, part } from "./parts.js";
 import { tr } from "../i18n.js";
 
@@ -106,15 +106,15 @@ export class HistoryPane {
    * @param {boolean} [isReplaced] true if it is not an edit of the previous history
    */
   save(isReplaced) {
-    const draft = JSON.stringify({ ...this.history, options: options(), preset: presetIds() });
-    if (this.history.isFile) this.#keeper.saveInTab(draft);
+    const draft = JSON.stringify({ ...this.history, options: options(), preset: boundIds() });
+    if (this.history.isFile) this.#keeper.saveInTab(draft, true);
     else this.#keeper.save(draft, isReplaced);
   }
 
   /** @param {string} draft */
   #showDraft(draft) {
     const { options = {}, preset = [], ...history } = read(draft);
-    setOptions(options, preset);
+    setOptions(options, [...HISTORY_IDS, ...preset]);
     this.show(history);
   }
 }

@@ -1,22 +1,25 @@
-// The fields with the options of a check. An option is *preset* while it has the value that an example or a link gave it.
+// The fields with the options of a check. An option is *bound* if it belongs to the history that is shown, and so does not apply to the next.
 
 import { part } from "./parts.js";
 
-/** @typedef {{ model: string, init: string, isolation: string, order: string, key: string, refusal: string }} Options */
+/** @typedef {Record<string, string>} Options the text of each field, by its id */
 
 /** @type {Options} */
-export const DEFAULTS = { model: "auto", init: "", isolation: "", order: "", key: "", refusal: "" };
+export const DEFAULTS = { model: "auto", init: "", isolation: "", order: "", key: "", refusal: "", "nil-reads": "" };
 
 export const OPTION_IDS = Object.keys(DEFAULTS);
 
+/** The options that describe a history. The isolation level is the reader's requirement instead. */
+export const HISTORY_IDS = OPTION_IDS.filter((id) => id !== "isolation");
+
 /** @type {Set<string>} */
-let preset = new Set();
+let bound = new Set();
 
 /** @returns {Options} */
-export const options = () => /** @type {Options} */ (Object.fromEntries(OPTION_IDS.map((id) => [id, part(id).value])));
+export const options = () => Object.fromEntries(OPTION_IDS.map((id) => [id, part(id).value]));
 
-/** Returns the ids of the preset options. */
-export const presetIds = () => [...preset];
+/** Returns the ids of the bound options. */
+export const boundIds = () => [...bound];
 
 /**
  * Reads the options in a fragment.
@@ -24,15 +27,14 @@ export const presetIds = () => [...preset];
  * @param {Options} [defaults]
  * @returns {Options}
  */
-export const optionsIn = (keys, defaults = DEFAULTS) =>
-  /** @type {Options} */ (Object.fromEntries(OPTION_IDS.map((id) => [id, keys.get(id) || defaults[id]])));
+export const optionsIn = (keys, defaults = DEFAULTS) => Object.fromEntries(OPTION_IDS.map((id) => [id, keys.get(id) || defaults[id]]));
 
 /**
- * @param {Partial<Options>} values
- * @param {string[]} ids the options that the reader has not set
+ * @param {Options} values
+ * @param {string[]} ids the options that belong to the history
  */
 export function setOptions(values, ids) {
-  preset = new Set(ids);
+  bound = new Set(ids);
   for (const id of OPTION_IDS) {
     const [field, value] = [part(id), values[id] ?? DEFAULTS[id]];
     // An unknown name from a link stays visible, and the checker reports it.
@@ -41,21 +43,27 @@ export function setOptions(values, ids) {
   }
 }
 
-/** Resets the preset options, which do not apply to another history. The options that the reader has set stay. */
-export function resetPresets() {
-  for (const id of preset) part(id).value = DEFAULTS[id];
-  preset.clear();
+/** Resets the options of a history that is being replaced. */
+export function resetBoundOptions() {
+  for (const id of bound) part(id).value = DEFAULTS[id];
+  bound.clear();
+}
+
+/** Binds the options to the reader's own history. */
+export function bindOptions() {
+  for (const id of HISTORY_IDS) bound.add(id);
 }
 
 /**
  * Calls a function whenever the reader has changed an option.
  * @param {(isComplete: boolean) => void} onChange `isComplete` is false while the reader types
+ * @param {() => boolean} isPreparing true if the reader has no history yet, and so sets the options for the next one
  */
-export function watchOptions(onChange) {
+export function watchOptions(onChange, isPreparing) {
   for (const id of OPTION_IDS) {
     for (const type of part(id).options ? ["change"] : ["input", "change"]) {
       part(id).addEventListener(type, () => {
-        preset.delete(id);
+        if (isPreparing() || !HISTORY_IDS.includes(id)) bound.delete(id);
         onChange(type === "change");
       });
     }

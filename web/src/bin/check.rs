@@ -61,20 +61,21 @@ impl HistoryCheck {
         self.text.clone()
     }
 
-    /// Parses the history. Every option but `model` may be empty. The page receives messages with the
-    /// `fraction` of the work that is done.
+    /// Parses the history. `options` has the text of each of the page's fields, by its id. Every
+    /// option but `model` may be empty. The page receives messages with the `fraction` of the work
+    /// that is done.
     ///
     /// # Errors
     /// Fails if an option is invalid, or if the history is empty or malformed.
     pub fn start(
         &mut self,
-        model: &str,
-        init: &str,
-        isolation: &str,
-        order: &str,
-        key: &str,
-        refusal: &str,
+        #[wasm_bindgen(unchecked_param_type = "Record<string, string>")] options: &JsValue,
     ) -> Result<(), JsError> {
+        let option = |id: &str| Reflect::get(options, &id.into()).ok()?.as_string();
+        let texts = ["model", "init", "isolation", "order", "key", "refusal", "nil-reads"]
+            .map(|id| option(id).unwrap_or_default());
+        let [model, init, isolation, order, key, refusal, nil_reads] =
+            texts.each_ref().map(String::as_str);
         let invalid = |error: String| JsError::new(&error);
         let non_empty = |text| Some(str::trim(text)).filter(|text| !text.is_empty());
         let options = CheckOptions {
@@ -84,6 +85,7 @@ impl HistoryCheck {
             order: non_empty(order).unwrap_or("auto").parse().map_err(invalid)?,
             key: non_empty(key),
             refusal: non_empty(refusal),
+            nil_reads: non_empty(nil_reads).unwrap_or("auto").parse().map_err(invalid)?,
             interface: Interface::Page,
             budget: Budget { steps: u64::MAX, bytes: BYTES_MAX },
         };

@@ -21,8 +21,7 @@ pub(super) struct Outcomes {
 #[derive(Default)]
 pub(super) struct Coverage {
     pub(super) outcomes: Outcomes,
-    /// The successful reads that count as having no result, because they returned nil although
-    /// there is an initial value.
+    /// The successful reads that count as having no result, because they returned nil.
     pub(super) nil_reads: usize,
     /// True if some successful operation has a result that could contradict the model.
     has_evidence: bool,
@@ -54,7 +53,7 @@ impl Coverage {
         }
         // The check of a workload reports missing reads itself.
         let count = |op| if loaded.model.is_workload() { 1 } else { observations(op) };
-        let results = operations.iter().filter(|op| op.status() == OpStatus::Ok);
+        let results = operations.iter().filter(|op| op.status() == OpStatus::Ok || op.is_refused());
         let mut observed = 0;
         coverage.has_evidence = results.map(count).any(|count| {
             observed += count;
@@ -140,13 +139,7 @@ impl CheckedHistory<'_> {
                 tr!("{count} line that is not an event"
                     | "{count} lines that are not events" % lines),
             ),
-            (
-                nil_reads,
-                tr!("{count} read of nil (with an initial value, nil means an unknown result)"
-                    | "{count} reads of nil (with an initial value, nil means an unknown \
-                           result)"
-                        % nil_reads),
-            ),
+            (nil_reads, tr!("{count} read of nil" | "{count} reads of nil" % nil_reads)),
         ];
         let skipped: Vec<String> =
             skipped.into_iter().filter(|(count, _)| *count > 0).map(|(_, text)| text).collect();
@@ -167,10 +160,9 @@ impl CheckedHistory<'_> {
             0 => tr!("No operation succeeded, so there was nothing to check."),
             _ if coverage.nil_reads > 0 => {
                 return tr!(
-                    "Every successful read returned nil, which means an unknown result if there \
-                     is an initial value, so there was nothing to check. If nil means that \
-                     nothing had been written, use {choice}.",
-                    choice = self.history.interface.choice(Setting::Init, "nil")
+                    "Every successful read returned nil and was skipped, so there was nothing to \
+                     check. If nil means that the read found no value, use {choice}.",
+                    choice = self.history.interface.choice(Setting::NilReads, "check")
                 );
             }
             _ => tr!("No successful operation reads anything, so there was nothing to check."),

@@ -146,6 +146,7 @@ impl HistoryDisplay {
 fn outcome_text(outcome: Outcome) -> &'static str {
     match outcome {
         Outcome::Succeeded => tr!("outcome" => "succeeded"),
+        Outcome::Refused => tr!("outcome" => "refused"),
         Outcome::Failed => tr!("outcome" => "failed"),
         Outcome::Unknown => tr!("outcome" => "unknown"),
         Outcome::Pending => tr!("outcome" => "never completed"),
@@ -172,7 +173,8 @@ fn timeline(checked: &CheckedHistory<'_>) -> Timeline {
             end: operation.end().unwrap_or(events),
             outcome: match completion.map(|event| event.kind) {
                 None => Outcome::Pending,
-                // A refused `cas` has failed, although its event is `ok`.
+                Some(_) if operation.is_refused() => Outcome::Refused,
+                // A refused `release` has failed, although its event is `ok`.
                 Some(EventType::Ok) if operation.status() == consistency::OpStatus::Failed => {
                     Outcome::Failed
                 }
@@ -188,16 +190,27 @@ fn timeline(checked: &CheckedHistory<'_>) -> Timeline {
         spans[operations.of_event(member.event).index].is_in_witness = true;
     }
     if checked.status() == VerdictStatus::Holds {
-        // Each operation takes effect as early as the order allows.
-        let mut earliest = 0;
-        for &operation in checked.order() {
-            let span = &mut spans[operation as usize];
-            earliest = span.start.max(earliest);
-            span.linearization_point = Some(earliest).filter(|&point| point < span.end);
-        }
+        place_linearization_points(checked.order(), &mut spans);
     }
     let faults = checked.history.faults().iter().map(|fault| band(fault, events)).collect();
     Timeline::new(ticks, &spans, faults)
+}
+
+/// Lets each operation take effect as early as the order allows. Operations that follow the same
+/// event divide the space up to the next event evenly.
+fn place_linearization_points(order: &[u32], spans: &mut [Span]) {
+    let (mut earliest, mut points) = (0, Vec::new());
+    for &operation in order {
+        let span = &spans[operation as usize];
+        earliest = span.start.max(earliest);
+        points.extend((earliest < span.end).then_some((earliest, span.operation)));
+    }
+    for group in points.chunk_by(|(event, _), (next, _)| event == next) {
+        for (rank, &(event, operation)) in (1..).zip(group) {
+            let fraction = f64::from(rank) / (group.len() + 1) as f64;
+            spans[operation].linearization_point = Some(event as f64 + fraction);
+        }
+    }
 }
 
 fn band(fault: &Fault, events: usize) -> Band {

@@ -36,7 +36,6 @@ const OVERDRAW: f32 = 40.0;
 // Horizontal positions within an event's slot, from 0 to 1.
 const BAR_START: f64 = 0.2;
 const BAR_END: f64 = 0.8;
-const LINEARIZATION_MARK: f64 = 0.7;
 
 /// Narrower operations are merged into grey bars, if they are at most [`MERGE_GAP_MAX`] apart.
 const BAR_WIDTH_MIN: f32 = 6.0;
@@ -357,7 +356,7 @@ impl<'a> Drawing<'a> {
         const STATE_LANE_HEIGHT_MIN: f32 = 68.0;
         const STATE_OFFSET: f32 = 12.0;
         let (color, dash, suffix) = match span.outcome {
-            Outcome::Succeeded => (Color::Ink, Dash::Solid, ""),
+            Outcome::Succeeded | Outcome::Refused => (Color::Ink, Dash::Solid, ""),
             Outcome::Failed => (Color::Gray, Dash::Solid, tr!("(failed)")),
             Outcome::Unknown => (Color::Gray, Dash::Dashed, tr!("(unknown)")),
             Outcome::Pending => (Color::Gray, Dash::Dotted, tr!("(pending)")),
@@ -374,7 +373,7 @@ impl<'a> Drawing<'a> {
         let label = fit_label(&text, suffix, text_style, visible.w - BOX_PADDING);
         scene.text_middle(visible.center(), label, text_style);
         if let Some(point) = span.linearization_point {
-            let x = self.x(point as f64 + LINEARIZATION_MARK);
+            let x = self.x(point + BAR_START);
             history::draw_linearization_point(scene, x, rect);
         }
         let has_room = metrics::text_width(&state, SMALL.font) <= visible.w;

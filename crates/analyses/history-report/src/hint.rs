@@ -1,10 +1,10 @@
 //! Finds a violation that only the absence of an initial value may have caused, and explains a
-//! disagreement with Knossos, Jepsen's linearizability checker.
+//! violation that the test's way of recording results may have caused.
 
 use super::ImportedHistory;
 use super::report::violating_operation;
 use consistency::OpStatus;
-use consistency::import::{CheckResult, ModelName, Operation, Setting, Value};
+use consistency::import::{CheckResult, ModelName, OpDescription, Operation, Setting, Value};
 use i18n::tr;
 use std::collections::BTreeSet;
 
@@ -32,6 +32,7 @@ pub(super) fn accesses(op: Operation<'_>) -> Vec<Access<'_>> {
     let (key, argument) = invoke.keyed();
     let access = |value, is_write| Access { key, value, is_write };
     match (invoke.f, argument) {
+        _ if op.is_refused() => Vec::new(),
         ("read" | "get", _) => vec![access(result.keyed().1, false)],
         // `[old new]` reads the first value and writes the second.
         ("cas", Value::Seq(pair)) => {
@@ -110,7 +111,7 @@ pub(super) fn initial_value(history: &ImportedHistory) -> Option<String> {
 }
 
 /// Returns a note if the violating operation only read nil from registers, which Knossos accepts.
-/// The note must not suggest an initial value, because the check would then skip a real stale read.
+/// The note must not suggest skipping reads of nil, because that would hide a real stale read.
 pub(super) fn nil_read(history: &ImportedHistory, result: &CheckResult) -> Option<String> {
     use ModelName::{CasRegister, MultiRegister, Register};
     if !matches!(history.model(), Register | CasRegister | MultiRegister) {
@@ -128,6 +129,17 @@ pub(super) fn nil_read(history: &ImportedHistory, result: &CheckResult) -> Optio
             line = violator.end_line.unwrap_or(violator.line)
         )
     })
+}
+
+/// Returns a note if the witness has a refusal.
+pub(super) fn refusal(history: &ImportedHistory, result: &CheckResult) -> Option<String> {
+    let is_refused = |op: &&OpDescription| history.operations().of_event(op.event).is_refused();
+    let refused = result.witness.iter().rfind(is_refused)?;
+    Some(tr!(
+        "line {line} reports a refusal, which the state must justify; if your system can refuse \
+         for other reasons, such as contention, give that operation the type fail",
+        line = refused.end_line.unwrap_or(refused.line)
+    ))
 }
 
 /// The maximum number of reads of one transaction that are examined.

@@ -23,8 +23,8 @@ pub use timeline::{TimelineFocus, TimelineOutline};
 
 use consistency::Status;
 use consistency::import::{
-    self, CheckOptions, CheckResult, EventType, Fault, Format, Interface, LoadedHistory, ModelName,
-    OpDescription, Operations, Setting,
+    self, CheckOptions, CheckResult, EventType, Fault, Format, Guess, Interface, LoadedHistory,
+    ModelName, OpDescription, Operations,
 };
 use coverage::Coverage;
 use i18n::tr;
@@ -70,10 +70,18 @@ pub struct ImportedHistory {
     init: Option<String>,
     interface: Interface,
     coverage: Coverage,
-    /// The result and the steps of the check in the order of the times, once it has ended.
-    by_times: Option<(Status, u64)>,
+    /// The guesses whose checks have ended.
+    checked_guesses: Vec<CheckedGuess>,
     /// Set once the checker has a verdict: the reason to withhold that verdict, if there is one.
     doubt: OnceCell<Option<String>>,
+}
+
+/// A [`Guess`] with the result and the steps of its check.
+struct CheckedGuess {
+    status: Status,
+    steps: u64,
+    is_stricter: bool,
+    doubt: String,
 }
 
 impl ImportedHistory {
@@ -98,7 +106,7 @@ impl ImportedHistory {
             init: options.init.map(str::to_owned),
             interface: options.interface,
             coverage,
-            by_times: None,
+            checked_guesses: Vec::new(),
             doubt: OnceCell::new(),
         })
     }
@@ -142,18 +150,20 @@ impl ImportedHistory {
     /// Returns the number of search steps taken so far.
     #[must_use]
     pub fn steps(&self) -> u64 {
-        let running = self.loaded.checker_by_times.as_ref().map(|checker| checker.steps());
-        self.loaded.checker.steps() + running.or(self.by_times.map(|(_, steps)| steps)).unwrap_or(0)
+        let running = self.loaded.guesses.iter().map(|guess| guess.checker.steps());
+        let ended = self.checked_guesses.iter().map(|guess| guess.steps);
+        self.loaded.checker.steps() + running.chain(ended).sum::<u64>()
     }
 
     /// Continues the search for about `steps` steps.
     pub fn advance(&mut self, steps: u64) -> Progress {
-        // The check in the order of the times comes first, and then frees its memory.
-        if let Some(checker) = &mut self.loaded.checker_by_times {
+        // The checks of the guesses come first, and each then frees its memory.
+        if let Some(Guess { checker, .. }) = self.loaded.guesses.first_mut() {
             let is_done = checker.advance(steps) == Progress::Done;
             if is_done || !matches!(checker.status(), Status::Unknown(_)) {
-                self.by_times = Some((checker.status(), checker.steps()));
-                self.loaded.checker_by_times = None;
+                let Guess { checker, is_stricter, doubt } = self.loaded.guesses.remove(0);
+                let (status, steps) = (checker.status(), checker.steps());
+                self.checked_guesses.push(CheckedGuess { status, steps, is_stricter, doubt });
             }
             return Progress::Working;
         }
@@ -167,14 +177,11 @@ impl ImportedHistory {
         if matches!(status, Status::Unknown(_)) || !self.coverage.has_evidence() {
             return None;
         }
-        let find = || match self.by_times {
-            Some((other, _)) if other != status => Some(tr!(
-                "the times and the lines give different orders of the events, and the result \
-                 depends on the order; use {times} to sort the events, or {lines} to keep the \
-                 order of the lines",
-                times = self.interface.choice(Setting::Order, "times"),
-                lines = self.interface.choice(Setting::Order, "lines")
-            )),
+        let disagrees = |guess: &&CheckedGuess| {
+            guess.status != status && (status == Status::Holds || !guess.is_stricter)
+        };
+        let find = || match self.checked_guesses.iter().find(disagrees) {
+            Some(guess) => Some(guess.doubt.clone()),
             _ if status == Status::Violated => hint::initial_value(self),
             _ => None,
         };
@@ -203,7 +210,7 @@ impl ImportedHistory {
             };
         }
         result.notes.extend(hint::nil_read(self, &result));
-        result.notes.extend(self.loaded.notes.iter().cloned());
+        result.notes.extend(hint::refusal(self, &result));
         result.notes.extend(events.notes.iter().cloned());
         result.notes.extend(self.coverage.backwards_note());
         if !events.has_invocations {

@@ -105,6 +105,11 @@ fn headline_sentence(checked: &CheckedHistory<'_>) -> String {
         VerdictStatus::Violated => checked.heading().as_deref().map_or_default(sentence),
         VerdictStatus::Unknown if checked.limit() == Some("empty") => checked.empty_reason(),
         VerdictStatus::Unknown => checked.explanation().map_or_default(sentence),
+        VerdictStatus::Holds if let skipped @ 1.. = checked.history.coverage.nil_reads => {
+            tr!("The check skipped {count} read of nil, and found no contradiction in the rest."
+                | "The check skipped {count} reads of nil, and found no contradiction in the rest."
+                    % skipped)
+        }
         VerdictStatus::Holds if checked.history.model().is_linearizability() => {
             tr!("There is an order of all operations that explains every response.").into()
         }

@@ -22,9 +22,17 @@ const OVERVIEW_MARKS: usize = 400;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Outcome {
     Succeeded,
+    /// The operation returned a refusal, which the check treats like the result of a read.
+    Refused,
     Failed,
     Unknown,
     Pending,
+}
+
+impl Outcome {
+    fn has_result(self) -> bool {
+        matches!(self, Self::Succeeded | Self::Refused)
+    }
 }
 
 /// One operation. `start` and `end` are positions among the timeline's events.
@@ -38,8 +46,9 @@ pub(crate) struct Span {
     pub(crate) end: usize,
     pub(crate) outcome: Outcome,
     pub(crate) is_in_witness: bool,
-    /// The position after which the operation takes effect in a valid order, if one was found.
-    pub(crate) linearization_point: Option<usize>,
+    /// The position at which the operation takes effect in a valid order, if one was found. Its
+    /// fraction orders the operations that take effect between the same two events.
+    pub(crate) linearization_point: Option<f64>,
 }
 
 /// One fault. It begins before the event at position `start`, and ends before the event at `end`.
@@ -128,13 +137,13 @@ impl Timeline {
 
     /// Returns the witness's operation that returned last, with its lane.
     pub(crate) fn focus(&self) -> Option<(usize, Span)> {
-        let order = |(_, span): &(usize, Span)| (span.outcome == Outcome::Succeeded, span.end);
+        let order = |(_, span): &(usize, Span)| (span.outcome.has_result(), span.end);
         self.witness.iter().copied().max_by_key(order)
     }
 
     /// Pairs each operation of the witness with the first that began after it returned.
     pub(crate) fn precedences(&self) -> impl Iterator<Item = [&(usize, Span); 2]> {
-        let returned = self.witness.iter().filter(|(_, span)| span.outcome == Outcome::Succeeded);
+        let returned = self.witness.iter().filter(|(_, span)| span.outcome.has_result());
         returned.filter_map(|earlier| {
             let (_, span) = earlier;
             let later = self.witness.iter().find(|(_, next)| next.start > span.end)?;

@@ -239,16 +239,21 @@ fn history(operations: &[(&str, &str, &str)]) -> String {
 }
 
 #[test]
-fn flags_choose_between_two_readings_of_a_set_and_of_causality() {
+fn flags_choose_between_two_readings_of_a_set_of_nil_and_of_causality() {
     let (add, fresh) = (("add", "1", "1"), ("read", "nil", "[1]"));
     let with_final_read = history(&[add, ("read", "nil, :final? true", "[1], :final? true")]);
     let append = ("txn", "[[:append :x 1]]", "[[:append :x 1]]");
     let read = |list| ("txn", "[[:r :x nil]]", list);
     let misses_own_write = history(&[append, read("[[:r :x []]]"), read("[[:r :x [1]]]")]);
     let stale = history(&[add, ("read", "nil", "[]"), fresh]);
+    let lost = history(&[("write", "1", "1"), ("read", "nil", "nil"), ("read", "nil", "1")]);
     for (history, flags, status, verdict) in [
-        (&stale, "", 0, "holds"),
+        (&stale, "", 2, "unknown"),
+        (&stale, "--model g-set", 0, "holds"),
         (&stale, "--model set", 1, "not-linearizable"),
+        (&lost, "--init 0", 2, "unknown"),
+        (&lost, "--init 0 --nil-reads check", 1, "not-linearizable"),
+        (&lost, "--init 0 --nil-reads skip", 0, "linearizable"),
         (&with_final_read, "", 0, "holds"),
         (&with_final_read, "--model set", 0, "linearizable"),
         (&misses_own_write, "--isolation causal", 1, "violated"),

@@ -84,7 +84,9 @@ fn run(load: Workload, seed: u64) -> Vec<HistoryEvent> {
                         RegisterOp::Read(value) => *value = if stale { old } else { register },
                         RegisterOp::Write(value) => (old, register) = (register, *value),
                         RegisterOp::Cas(found, value) if *found == register => register = *value,
-                        RegisterOp::Cas(..) => *op = RegisterOp::Read(register),
+                        RegisterOp::Cas(..) | RegisterOp::RefusedCas(_) => {
+                            *op = RegisterOp::Read(register)
+                        }
                     }
                 }
                 Some((id, op, _, back)) if *back == now => {
@@ -286,6 +288,7 @@ fn imported(name: &str) {
             RegisterOp::Read(0) => ("read", "nil".to_owned()),
             RegisterOp::Read(value) => ("read", value.to_string()),
             RegisterOp::Write(value) | RegisterOp::Cas(_, value) => ("write", value.to_string()),
+            RegisterOp::RefusedCas(_) => unreachable!("the generator turns a refusal into a read"),
         };
         let time = at.0 * 1_000;
         text += &format!(

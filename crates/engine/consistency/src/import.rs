@@ -19,7 +19,7 @@
 //! - `key` names the register or key. If it is omitted, there is a single object. A `txn` names its
 //!   objects in its value.
 //! - `value` is the value written or, in the `ok` event, the value read. `null` means that nothing
-//!   has been written yet. If a register has an initial value, `null` is an unknown result.
+//!   has been written yet. [`NilReads`] has its other meaning.
 //!   Numbers are compared by value, and `:a`, `a` and `"a"` are equal. `"1"` differs from `1`.
 //! - `time` is in microseconds. [`EventOrder`] says when the times decide the order of the events.
 //!   Times that look like Jepsen's are read as nanoseconds. In place of `time`, the fields
@@ -63,6 +63,7 @@ mod csv;
 mod datum;
 mod event;
 mod fault;
+mod guess;
 mod initial;
 mod interface;
 mod interner;
@@ -93,6 +94,7 @@ mod workload;
 pub use datum::Datum;
 pub use event::Format;
 pub use fault::Fault;
+pub use guess::{Guess, NilReads};
 pub use interface::{Interface, Setting};
 pub use load::{CheckOptions, LoadedHistory, load, parse, start_check};
 pub use log::{EventLog, EventType, RawEvent, RawOp, Skipped};

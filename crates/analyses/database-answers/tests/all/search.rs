@@ -145,9 +145,8 @@ fn the_link_of_a_random_run_replays_it() {
     let replayed: Vec<_> = successes.map(|it| (Some(it.at), it.value.unwrap_or(0))).collect();
     let ends = run.history.log().iter().filter(|it| it.end).map(|it| run.history.op(it.op));
     let result = |op: &Op<RegisterOp>| match op.data {
-        RegisterOp::Read(value) | RegisterOp::Write(value) | RegisterOp::Cas(_, value) => {
-            (op.ended, value)
-        }
+        RegisterOp::Read(value) | RegisterOp::Write(value) => (op.ended, value),
+        other => panic!("a simulated client has issued {other:?}"),
     };
     assert!(replayed.len() > 20, "{}", run.link);
     assert_eq!(replayed, ends.filter(|it| it.end == OpStatus::Ok).map(result).collect::<Vec<_>>());

@@ -99,3 +99,19 @@ fn any_window_can_be_drawn_and_markup_is_escaped() {
     let svg = display.draw(window(0.0, 3.0)).svg;
     assert!(svg.contains("&lt;b&gt;") && svg.contains("(pending)"), "{svg}");
 }
+
+#[test]
+fn concurrent_operations_take_effect_at_different_positions_in_their_order() {
+    let reads = "1 :invoke :read nil\n2 :invoke :read nil\n";
+    let (display, _) =
+        displayed(&format!("{reads}{}1 :ok :read 1\n2 :ok :read 1", write(0, 1, "ok")));
+    let svg = display.draw(window(0.0, 6.0)).svg;
+    // A tick is a vertical line of 7 pixels, and the lanes are drawn from the top.
+    let tick_x = |line: &str| {
+        let numbers = line.split([' ', 'L']).map(|it| it.parse::<f32>().ok());
+        let [x, top, end_x, bottom] = numbers.collect::<Option<Vec<_>>>()?[..] else { return None };
+        ((x - end_x).abs() + (bottom - top - 7.0).abs() < 0.2).then_some(x)
+    };
+    let ticks: Vec<f32> = svg.split(['M', '"']).filter_map(tick_x).collect();
+    assert!(ticks.len() == 3 && ticks.is_sorted_by(|a, b| a + 10.0 < *b), "{ticks:?}");
+}

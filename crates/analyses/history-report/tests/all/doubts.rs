@@ -7,7 +7,7 @@ use consistency::import::{CheckOptions, Interface, ModelName};
 use machine::Progress;
 
 /// Returns the verdict with its reason and notes, or else the error.
-fn outcome(text: &str, settings: &[(&str, &str)], interface: Interface) -> String {
+pub fn outcome(text: &str, settings: &[(&str, &str)], interface: Interface) -> String {
     let mut options = CheckOptions { interface, ..CheckOptions::new(ModelName::Auto) };
     for &(name, value) in settings {
         match name {
@@ -16,6 +16,8 @@ fn outcome(text: &str, settings: &[(&str, &str)], interface: Interface) -> Strin
             "init" => options.init = Some(value),
             "key" => options.key = Some(value),
             "refusal" => options.refusal = Some(value),
+            "nil-reads" => options.nil_reads = value.parse().unwrap(),
+            "isolation" => options.isolation = Some(value.parse().unwrap()),
             _ => panic!("{name}"),
         }
     }
@@ -36,14 +38,19 @@ fn outcome(text: &str, settings: &[(&str, &str)], interface: Interface) -> Strin
 }
 
 #[track_caller]
-fn assert_verdict(text: &str, settings: &[(&str, &str)], verdict: &str) {
+pub fn assert_verdict(text: &str, settings: &[(&str, &str)], verdict: &str) {
     let found = outcome(text, settings, Interface::Command);
     assert!(found.starts_with(&format!("{verdict}:")), "{settings:?}: {found}\n{text}");
 }
 
 /// Asserts the default result, and that each value of the option is offered and gives its verdict.
 #[track_caller]
-fn assert_settled(text: &str, default: &str, [flag, control]: [&str; 2], choices: &[[&str; 2]]) {
+pub fn assert_settled(
+    text: &str,
+    default: &str,
+    [flag, control]: [&str; 2],
+    choices: &[[&str; 2]],
+) {
     assert_verdict(text, &[], default);
     let [command, page] = [Interface::Command, Interface::Page].map(|it| outcome(text, &[], it));
     assert!(!page.contains("--"), "{page}");
@@ -54,8 +61,8 @@ fn assert_settled(text: &str, default: &str, [flag, control]: [&str; 2], choices
     }
 }
 
-const HOLDS: &str = "linearizable";
-const VIOLATED: &str = "not linearizable";
+pub const HOLDS: &str = "linearizable";
+pub const VIOLATED: &str = "not linearizable";
 const ORDER: [&str; 2] = ["order", "Order of events"];
 const KEY: [&str; 2] = ["key", "Key field"];
 const INIT: [&str; 2] = ["init", "Initial value"];
@@ -76,6 +83,9 @@ fn times_that_reverse_two_operations_are_refused() {
     assert_settled(&early, "error", ORDER, &[["times", HOLDS], ["lines", VIOLATED]]);
     assert_verdict(&timed([4, 3], [1, 2], false), &[("order", "times")], "error");
     assert_verdict(&edn("ok read nil"), &[("order", "times")], "error");
+    let dated = stale.replace("time_us", "timestamp").replace('\n', "\n2026-03-01T12:00:0");
+    let dated = dated.trim_end_matches("2026-03-01T12:00:0");
+    assert_settled(dated, "error", ORDER, &[["times", VIOLATED], ["lines", HOLDS]]);
 }
 
 #[test]
@@ -127,8 +137,10 @@ fn a_history_that_observes_nothing_is_unknown() {
         ),
     ] {
         let found = outcome(&edn(ops), &[("init", init)], Interface::Command);
-        assert!(found.starts_with("unknown") && found.contains("--init nil"), "{found}");
-        assert_verdict(&edn(&format!("{ops}; {other}")), &[("init", init)], holds);
+        assert!(found.starts_with("unknown") && found.contains("--nil-reads check"), "{found}");
+        let settings = [("init", init), ("nil-reads", "skip")];
+        assert_verdict(&edn(ops), &settings, "unknown");
+        assert_verdict(&edn(&format!("{ops}; {other}")), &settings, holds);
     }
 }
 
@@ -239,8 +251,8 @@ fn a_cas_may_be_flat_but_must_have_a_key_if_the_other_operations_do() {
         ("[:x 1 false]", "false", "1"),
         ("[:x 1 2] -> true", "2", "1"),
         ("[:x 1 2] -> [:x 1 2 true]", "2", "1"),
-        ("[:x 1 2] -> [:x 1 2 false]", "1", "2"),
-        ("[:x 1 2] -> [:x false]", "1", "2"),
+        ("[:x 3 2] -> [:x 3 2 false]", "1", "2"),
+        ("[:x 3 2] -> [:x false]", "1", "2"),
     ] {
         assert_verdict(&history(cas, right), &[], HOLDS);
         assert_verdict(&history(cas, wrong), &[], VIOLATED);

@@ -4,6 +4,7 @@ mod ambiguity;
 mod counters_and_sets;
 mod display;
 mod doubts;
+mod guesses;
 mod queues;
 mod reading;
 mod real_histories;

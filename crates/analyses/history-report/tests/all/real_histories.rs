@@ -140,7 +140,10 @@ fn transactions_that_do_not_overlap_need_no_process() {
     let found = checked(&text);
     assert_starts(&found, "not strict-serializable; ; G-single-realtime");
     assert!(found.contains("The history names no processes"), "{found}");
-    assert_starts(&checked_at(IsolationLevel::Causal, &text), "causal");
+    let found = checked_at(IsolationLevel::Causal, &text);
+    assert!(found.starts_with("unknown; inconclusive") && found.contains("--isolation"), "{found}");
+    assert_starts(&checked_at(IsolationLevel::CausalWithoutSessions, &text), "causal");
+    assert_starts(&checked_at(IsolationLevel::Causal, &text.replace("[]", "[1]")), "causal");
     let completions: String = text.lines().skip(1).step_by(2).collect();
     assert_starts(&checked_at(Serializable, &completions), "serializable");
 

@@ -34,7 +34,7 @@ fn the_result_counts_outcomes_and_everything_that_was_skipped() {
             "The model is cas-register, because the history has cas operations.",
             "2 operations succeeded, 1 failed and 1 had an unknown outcome.",
             "The check skipped 1 nemesis event, 1 event of a helper process, 1 line that is not an \
-             event, 1 read of nil (with an initial value, nil means an unknown result).",
+             event, 1 read of nil.",
         ]
     );
     let report = serde_json::to_value(history.result().json_report()).unwrap();
@@ -113,9 +113,9 @@ fn a_violation_at_a_read_of_nil_explains_the_difference_from_knossos() {
     let nil = sequence(&["write 3", "cas [3 4]", "read nil", "read 4"]);
     let note = notes(&nil);
     assert!(note.contains("Line 6 read nil") && note.contains("Knossos"), "{note}");
-    // An initial value would hide this stale read.
-    assert!(!note.contains("--init"), "{note}");
-    assert_eq!(checked(&nil, Some("0")).result().label(), "linearizable");
+    // Skipping reads of nil would hide this stale read.
+    assert!(!note.contains("--"), "{note}");
+    assert_eq!(checked(&nil, Some("0")).result().label(), "unknown");
     for other in [&["write 3", "read 4"][..], &["write 3", "cas [nil 4]"], &["put 1", "get nil"]] {
         let note = notes(&sequence(other));
         assert!(note.contains("valid order") && !note.contains("Knossos"), "{note}");

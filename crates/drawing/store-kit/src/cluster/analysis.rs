@@ -385,7 +385,7 @@ impl HistoryAnalysis {
                 tr!("result" => "read {value}", value = text::register(key, value))
             }
             // The simulated clients never issue a compare-and-set.
-            RegisterOp::Cas(..) => text::request(Op::Read(key)),
+            RegisterOp::Cas(..) | RegisterOp::RefusedCas(_) => text::request(Op::Read(key)),
         };
         // Clients have the process ids after the servers, and are numbered from 1.
         let client = tr!("Client {number}", number = op.process + 1 - self.servers);

@@ -107,6 +107,8 @@ pub struct Search<M: Model> {
     next_candidate: usize,
     /// Scratch space for the values that the candidates expect.
     expected: Vec<u32>,
+    /// True if a candidate only rules out a value, and so may observe any update.
+    observes_any: bool,
     /// The visited configurations. They are compared only by their 128-bit fingerprints.
     visited: FingerprintSet,
     /// The heap memory of the states on the stack, in bytes.
@@ -134,6 +136,7 @@ impl<M: Model> Search<M> {
             linearized_set: 0,
             next_candidate: 0,
             expected: Vec::new(),
+            observes_any: false,
             visited: FingerprintSet::default(),
             heap: 0,
             steps: 0,
@@ -452,18 +455,19 @@ impl<M: Model> Search<M> {
     fn collect_expected(&mut self, todo_count: usize, open_count: usize) {
         let mut expected = std::mem::take(&mut self.expected);
         expected.clear();
-        let candidates =
-            (0..todo_count + open_count).map(|index| self.candidate(index, todo_count));
-        expected.extend(
-            candidates.filter_map(|op| self.model.expected_value(&self.history.op(op).data)),
-        );
+        self.observes_any = false;
+        for index in 0..todo_count + open_count {
+            let data = &self.history.op(self.candidate(index, todo_count)).data;
+            expected.extend(self.model.expected_value(data));
+            self.observes_any |= self.model.rules_out_value(data);
+        }
         self.expected = expected;
     }
 
     /// Returns true if `op` has an unknown outcome and no candidate would observe its effect.
     fn is_unobserved(&self, op: u32) -> bool {
         let op = self.history.op(op);
-        let is_expected = |value| self.expected.contains(&value);
+        let is_expected = |value| self.observes_any || self.expected.contains(&value);
         op.end == OpStatus::Unknown
             && self.model.resulting_value(&op.data).is_some_and(|value| !is_expected(value))
     }

@@ -38,13 +38,18 @@ pub trait Model: Clone {
     /// Returns the value of the object after `op`, if only one value is possible.
     ///
     /// A model that implements this method must also implement [`Model::expected_value`]. An
-    /// operation without an expected value must behave the same in every state.
+    /// operation without an expected value must behave the same in every state, unless
+    /// [`Model::rules_out_value`] is true for it.
     fn resulting_value(&self, _op: &Self::Op) -> Option<u32> {
         None
     }
     /// Returns the value that `op` must have found, if only one value is possible.
     fn expected_value(&self, _op: &Self::Op) -> Option<u32> {
         None
+    }
+    /// Returns true if `op` accepts every value but one, so that any update may explain it.
+    fn rules_out_value(&self, _op: &Self::Op) -> bool {
+        false
     }
     /// Returns true if no result can depend on `state`. The search skips an operation with an
     /// unknown outcome that leads to such a state.
@@ -92,6 +97,8 @@ pub enum RegisterOp {
     Write(u32),
     /// A compare-and-set that found the first value and replaced it with the second.
     Cas(u32, u32),
+    /// A compare-and-set that was refused, because the register did not hold this value.
+    RefusedCas(u32),
 }
 
 impl Model for Register {
@@ -107,11 +114,12 @@ impl Model for Register {
             RegisterOp::Write(value) => Some(value),
             RegisterOp::Read(value) => (value == *state).then_some(value),
             RegisterOp::Cas(old, new) => (old == *state).then_some(new),
+            RegisterOp::RefusedCas(old) => (old != *state).then_some(*state),
         }
     }
 
     fn is_read(&self, op: &RegisterOp) -> bool {
-        matches!(op, RegisterOp::Read(_))
+        matches!(op, RegisterOp::Read(_) | RegisterOp::RefusedCas(_))
     }
 
     fn resulting_value(&self, op: &RegisterOp) -> Option<u32> {
@@ -119,14 +127,19 @@ impl Model for Register {
             RegisterOp::Read(value) | RegisterOp::Write(value) | RegisterOp::Cas(_, value) => {
                 Some(value)
             }
+            RegisterOp::RefusedCas(_) => None,
         }
     }
 
     fn expected_value(&self, op: &RegisterOp) -> Option<u32> {
         match *op {
-            RegisterOp::Write(_) => None,
+            RegisterOp::Write(_) | RegisterOp::RefusedCas(_) => None,
             RegisterOp::Read(value) | RegisterOp::Cas(value, _) => Some(value),
         }
+    }
+
+    fn rules_out_value(&self, op: &RegisterOp) -> bool {
+        matches!(op, RegisterOp::RefusedCas(_))
     }
 }
 
@@ -144,6 +157,8 @@ pub enum MutexOp {
     Acquire,
     /// A release of the held lock.
     Release,
+    /// An acquisition that was refused, because the lock was held.
+    RefusedAcquire,
 }
 
 impl Model for Mutex {
@@ -158,11 +173,12 @@ impl Model for Mutex {
         match op {
             MutexOp::Acquire => (!held).then_some(true),
             MutexOp::Release => held.then_some(false),
+            MutexOp::RefusedAcquire => held.then_some(true),
         }
     }
 
-    fn is_read(&self, _op: &MutexOp) -> bool {
-        false
+    fn is_read(&self, op: &MutexOp) -> bool {
+        *op == MutexOp::RefusedAcquire
     }
 
     fn possible_starts(&self) -> Vec<Self> {

@@ -20,6 +20,9 @@ const WINDOWS: [usize; 4] = [8, 32, 128, 512];
 /// The maximum number of operations in the searches from all starting values together.
 const TOTAL_OPS_MAX: usize = 1_000_000;
 
+/// A value that no operation mentions.
+const OTHER_VALUE: u32 = u32::MAX;
+
 /// A register with the values that it may have at the start of a window.
 #[derive(Clone)]
 struct OpenRegister {
@@ -49,6 +52,10 @@ impl Model for OpenRegister {
 
     fn expected_value(&self, op: &RegisterOp) -> Option<u32> {
         self.register.expected_value(op)
+    }
+
+    fn rules_out_value(&self, op: &RegisterOp) -> bool {
+        self.register.rules_out_value(op)
     }
 
     fn possible_starts(&self) -> Vec<Self> {
@@ -120,6 +127,10 @@ impl RecentWitness {
         // from any other value begins with a write, so it is also valid from these values.
         let expected = live.clone().filter_map(|op| self.register.expected_value(&op.data));
         let mut starts: Vec<u32> = expected.collect();
+        // Such an order may also begin with a refused cas, so one more start represents the rest.
+        if live.clone().any(|op| self.register.rules_out_value(&op.data)) {
+            starts.push(OTHER_VALUE);
+        }
         machine::sort(&mut starts);
         starts.dedup();
         if starts.len().saturating_mul(live.count()) > TOTAL_OPS_MAX {

@@ -50,7 +50,7 @@ pub fn staleness<'a>(ops: impl IntoIterator<Item = &'a Op<RegisterOp>>) -> Vec<R
                 let (versions, lag) = writes.newer(op, value);
                 Some(ReadStaleness { read, versions, lag })
             }
-            RegisterOp::Write(_) | RegisterOp::Cas(..) => None,
+            RegisterOp::Write(_) | RegisterOp::Cas(..) | RegisterOp::RefusedCas(_) => None,
         })
         .collect()
 }
@@ -69,7 +69,7 @@ impl<'a> WriteIndex<'a> {
             .iter()
             .filter(|op| op.end != OpStatus::Failed)
             .filter_map(|&op| match op.data {
-                RegisterOp::Read(_) => None,
+                RegisterOp::Read(_) | RegisterOp::RefusedCas(_) => None,
                 RegisterOp::Write(value) | RegisterOp::Cas(_, value) => Some((op.key, value, op)),
             })
             .collect();

@@ -426,12 +426,14 @@ fn relevant<M: Model>(model: &M, ops: &[Op<M::Op>], kept: &[u32]) -> Vec<u32> {
     );
     let concerned = kept.iter().filter_map(|&index| model.element(&ops[index as usize].data));
     let elements = sorted(concerned.collect());
+    let wants_any = kept.iter().any(|&index| model.rules_out_value(&ops[index as usize].data));
     let is_wanted = |index: u32| {
         let data = &ops[index as usize].data;
         let is_in = |value: Option<u32>, values: &[u32]| {
             value.is_none_or(|value| values.binary_search(&value).is_ok())
         };
-        is_in(model.resulting_value(data), &wanted) && is_in(model.element(data), &elements)
+        (wants_any || is_in(model.resulting_value(data), &wanted))
+            && is_in(model.element(data), &elements)
     };
     all()
         .filter(|&index| is_kept(index) || (is_relaxed_update(index) && is_wanted(index)))

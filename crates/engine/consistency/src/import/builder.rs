@@ -41,8 +41,6 @@ pub(super) struct Builder<'a, 'w> {
     nemesis: Vec<NemesisEvent>,
     /// The number of faults that the events of the nemesis can start.
     faults_max: usize,
-    /// True if the events of the clients have no process.
-    is_anonymous: bool,
     progress: &'a mut ProgressReporter<'w>,
     /// The length of the text, and the offset up to which it has been parsed.
     text_len: usize,
@@ -65,7 +63,6 @@ impl<'a, 'w> Builder<'a, 'w> {
             key_candidates: Candidates::default(),
             nemesis,
             faults_max: 0,
-            is_anonymous: false,
             progress,
             text_len,
             offset: 0,
@@ -96,7 +93,7 @@ impl<'a, 'w> Builder<'a, 'w> {
     pub(super) fn add(&mut self, fields: &Fields<'_>, line: usize) -> Result<(), String> {
         let process = match fields.process {
             Some(Value::Integer(number)) if let Ok(process) = u32::try_from(number) => {
-                if self.is_anonymous {
+                if self.log.is_anonymous {
                     return Err(
                         tr!("\"process\" is given here, but is missing in earlier events").into()
                     );
@@ -128,10 +125,10 @@ impl<'a, 'w> Builder<'a, 'w> {
     /// transaction gets its own process, so that no order within a process is assumed.
     fn missing_process(&mut self, fields: &Fields<'_>) -> Result<u32, String> {
         let is_transaction = fields.f.is_none_or(|f| f == Value::Nil || f.as_str() == Some("txn"));
-        if !is_transaction || !(self.is_anonymous || self.log.is_empty()) {
+        if !is_transaction || !(self.log.is_anonymous || self.log.is_empty()) {
             return Err(tr!("\"process\" is missing").into());
         }
-        self.is_anonymous = true;
+        self.log.is_anonymous = true;
         match self.log.last() {
             None => Ok(0),
             Some(last) if last.kind != EventType::Invoke => Ok(last.process + 1),
@@ -216,7 +213,7 @@ impl<'a, 'w> Builder<'a, 'w> {
     /// Returns the parsed history.
     pub(super) fn finish(mut self) -> Result<EventLog, LoadError> {
         self.log.faults = fault::faults(&self.nemesis, self.progress)?;
-        if self.is_anonymous {
+        if self.log.is_anonymous {
             let note =
                 tr!("the history names no processes, so each transaction counts as its own \
                      process, and no order within a process was assumed");

@@ -6,6 +6,7 @@
 
 mod thousands;
 mod times;
+mod timestamp;
 
 use super::builder::{Builder, Fields};
 use super::keys::is_candidate;
@@ -156,6 +157,8 @@ struct RowParser<'a> {
     f: Option<usize>,
     key: Option<usize>,
     value: Option<usize>,
+    /// The column `final?`.
+    is_final: Option<usize>,
     time: Option<TimeColumn<'a>>,
     /// The ignored columns that are named like keys, with their names.
     key_candidates: Vec<(usize, String)>,
@@ -195,6 +198,7 @@ impl<'a> RowParser<'a> {
             f,
             key,
             value,
+            is_final: cells.iter().position(|cell| is_word(cell, "final?")),
             time: TimeColumn::find(table.header()),
             key_candidates: Vec::new(),
             thousands: Thousands::new(table, [key, value]),
@@ -210,7 +214,15 @@ impl<'a> RowParser<'a> {
     /// Returns the columns that have a name but no meaning, with their names.
     fn ignored_columns(&self, header: &Row<'_>) -> Vec<(usize, String)> {
         let time = self.time.as_ref().map(|time| time.column);
-        let used = [Some(self.process), Some(self.kind), self.f, self.key, self.value, time];
+        let used = [
+            Some(self.process),
+            Some(self.kind),
+            self.f,
+            self.key,
+            self.value,
+            self.is_final,
+            time,
+        ];
         let ignored = (0..self.named_width)
             .filter(|&column| !used.contains(&Some(column)) && !header.cell(column).is_empty());
         ignored.map(|column| (column, unquote(header.cell(column)).to_owned())).collect()
@@ -285,8 +297,8 @@ impl<'a> RowParser<'a> {
         let kind = row.cell(self.kind);
         let kind = Some(Value::Symbol(event_type(kind).unwrap_or(kind)));
         let events = builder.log.len();
-        builder
-            .add(&Fields { process, kind, f, key, value, time: None, is_final: false }, row.line)?;
+        let is_final = is_word(cell(self.is_final), "true");
+        builder.add(&Fields { process, kind, f, key, value, time: None, is_final }, row.line)?;
         // A row of the nemesis or of a helper process adds no event.
         if builder.log.len() == events {
             return Ok(());

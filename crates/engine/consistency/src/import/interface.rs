@@ -24,6 +24,10 @@ pub enum Setting {
     Key,
     /// The result of a refused operation.
     Refusal,
+    /// The meaning of a read of nil.
+    NilReads,
+    /// The isolation level.
+    Isolation,
 }
 
 impl Setting {
@@ -35,6 +39,8 @@ impl Setting {
             Self::Order => ("--order", tr!("Order of events")),
             Self::Key => ("--key", tr!("Key field")),
             Self::Refusal => ("--refusal", tr!("Result of a refusal")),
+            Self::NilReads => ("--nil-reads", tr!("Reads of nil")),
+            Self::Isolation => ("--isolation", tr!("Isolation level")),
         }
     }
 }

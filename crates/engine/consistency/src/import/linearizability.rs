@@ -50,6 +50,7 @@ pub(super) fn register(loader: &mut Loader<'_, '_>, allows_cas: bool) -> Started
             RegisterOp::Read(value) => RegisterOp::Read(swap(value)),
             RegisterOp::Write(value) => RegisterOp::Write(swap(value)),
             RegisterOp::Cas(old, new) => RegisterOp::Cas(swap(old), swap(new)),
+            RegisterOp::RefusedCas(old) => RegisterOp::RefusedCas(swap(old)),
         };
         Ok((key, data))
     };
@@ -98,7 +99,8 @@ pub(super) fn multi_register(loader: &mut Loader<'_, '_>) -> Started {
     let mut names = Interner::default();
     let init = names.values(loader.init).map_err(|message| invalid_init(&message))?;
     let nil_reads = Cell::new(0);
-    let convert = |op: Operation<'_>, names: &mut Interner| ops::txn(op, names, &nil_reads);
+    let mode = loader.options.nil_reads;
+    let convert = |op: Operation<'_>, names: &mut Interner| ops::txn(op, names, mode, &nil_reads);
     let mut check = start(loader, MultiRegister { init }, names, convert, ops::txn_text)?;
     check.nil_reads = nil_reads.get();
     // All registers form one object, which has no name. For transactions over several objects,
@@ -165,7 +167,7 @@ fn start<M: Model + 'static>(
     loader.replay(|op, time, is_end| {
         let id = op.index as u32;
         last = time;
-        match op.status() {
+        match op.checked_status() {
             _ if !is_end => {
                 let (key, data) = convert(op, &mut names)?;
                 checker.invoke(time, op.invoke_event().process, key, data);
@@ -234,7 +236,7 @@ impl<M: Model> LinearizabilityCheck<M> {
         let initial_state = self.model.init();
         let reads_written_value = |id: &u32| {
             let read = self.checker.op(*id);
-            read.ret != NEVER
+            self.operations.get(*id as usize).status() == OpStatus::Ok
                 && self.model.is_read(&read.data)
                 && self.model.step(&initial_state, &read.data).is_none()
         };

@@ -1,11 +1,12 @@
 //! Reads a history, chooses its model and starts its check.
 
+use super::guess::{Guess, NilReads, lenient_guesses};
 use super::initial::{self, InitialValues};
 use super::loader::Loader;
 use super::progress::ProgressReporter;
 use super::{
     EventLog, EventOrder, Format, HistoryChecker, Interface, LoadError, ModelName, Operations,
-    Value, completion, csv, event, isolation, keys, linearizability, model_name, order, outcome,
+    Setting, Value, completion, csv, event, isolation, keys, linearizability, model_name, order,
     queue, workload,
 };
 use crate::history::queues::Discipline;
@@ -41,6 +42,8 @@ pub struct CheckOptions<'a> {
     /// The result by which a `cas`, an `acquire` or a `release` reports a refusal. If it is given,
     /// an unfamiliar result means success. Otherwise such a result is an error.
     pub refusal: Option<&'a str>,
+    /// The meaning of a read of nil.
+    pub nil_reads: NilReads,
     /// The program whose options the messages name.
     pub interface: Interface,
     /// The budget of the check.
@@ -59,6 +62,7 @@ impl CheckOptions<'_> {
             order: EventOrder::Auto,
             key: None,
             refusal: None,
+            nil_reads: NilReads::Auto,
             interface: Interface::Command,
             budget: Budget::default(),
         }
@@ -83,13 +87,12 @@ pub struct LoadedHistory {
     pub model: ModelName,
     /// The reason for the model if it was inferred, as a clause that follows "because".
     pub reason: Option<String>,
-    /// The assumptions about the results of operations, as clauses for the user.
-    pub notes: Vec<String>,
+    /// True if the user gave an initial value other than nil.
+    pub(super) has_initial_value: bool,
     /// The check.
     pub checker: Box<dyn HistoryChecker>,
-    /// A second check in the order of the times, if they go backward and the user chose no order.
-    /// The verdict is in doubt unless both checks agree.
-    pub checker_by_times: Option<Box<dyn HistoryChecker>>,
+    /// The guesses on which the check's verdict may rest.
+    pub guesses: Vec<Guess>,
 }
 
 /// Parses a history and prepares its check. `on_progress` is called every few milliseconds with the
@@ -127,8 +130,19 @@ pub fn load(
     let bytes = bytes.saturating_sub(used_bytes.saturating_sub(UNCOUNTED_BYTES));
     let options = CheckOptions { budget: Budget { steps, bytes }, ..*options };
     let mut loaded = load_events(&events, &options, &mut progress)?;
+    loaded.guesses = lenient_guesses(&events, &loaded, &options, &mut progress)?;
     if let Some(events) = by_times {
-        loaded.checker_by_times = Some(load_events(&events, &options, &mut progress)?.checker);
+        let sorted = load_events(&events, &options, &mut progress)?;
+        let stricter = lenient_guesses(&events, &sorted, &options, &mut progress)?;
+        let doubt = tr!(
+            "the times and the lines give different orders of the events, and the result depends \
+             on the order; use {times} to sort the events, or {lines} to keep the order of the \
+             lines",
+            times = options.interface.choice(Setting::Order, "times"),
+            lines = options.interface.choice(Setting::Order, "lines")
+        );
+        loaded.guesses.insert(0, Guess { checker: sorted.checker, is_stricter: false, doubt });
+        loaded.guesses.extend(stricter);
     }
     Ok(loaded)
 }
@@ -144,7 +158,8 @@ pub fn parse(text: &str, format: Format) -> Result<Rc<EventLog>, LoadError> {
         .map(Rc::new)
 }
 
-/// Builds a history from `events` and returns a checker for it.
+/// Builds a history from `events` and returns a checker for it. Unlike [`load`], this function
+/// does not look for guesses.
 ///
 /// # Errors
 /// Returns an error if the events do not form a history, for example if a return has no invocation
@@ -170,7 +185,7 @@ const NO_REAL_TIME: &str = tr!(
 const NO_LEVELS: &str =
     tr!(const "isolation levels apply only to the models list-append and rw-register");
 
-fn load_events(
+pub(super) fn load_events(
     events: &Rc<EventLog>,
     options: &CheckOptions<'_>,
     progress: &mut ProgressReporter<'_>,
@@ -183,17 +198,15 @@ fn load_events(
     let mut packed = Vec::new();
     let position = options.refusal.map(|text| csv::pack(text, &mut packed));
     let refusal = position.map(|position| Value::at(&packed[position..]));
-    // With an initial value, a read of nil stands for a read whose result is unknown.
-    let nil_is_unknown = |model| {
-        use ModelName::{CasRegister, MultiRegister, Register};
-        init != Value::Nil && matches!(model, Register | CasRegister | MultiRegister)
-    };
     let initial = InitialValues::new(init);
+    let skips_nil = |model: ModelName, key: Option<Value<'_>>| {
+        let has_value = init != Value::Nil && (key.is_none() || initial.of(key) != Value::Nil);
+        // By default, a counter takes nil for its initial value.
+        (model.is_register() && options.nil_reads.skips(has_value))
+            || (model.is_counter() && options.nil_reads == NilReads::Skip)
+    };
     let pair = |model, progress: &mut ProgressReporter<'_>| {
-        let has_value = |key: Option<Value<'_>>| {
-            nil_is_unknown(model) && (key.is_none() || initial.of(key) != Value::Nil)
-        };
-        Operations::pair(events, &has_value, refusal, progress).map(Rc::new)
+        Operations::pair(events, &|key| skips_nil(model, key), refusal, progress).map(Rc::new)
     };
     let mut operations = pair(options.model, progress)?;
     if options.order == EventOrder::Auto {
@@ -207,11 +220,13 @@ fn load_events(
         }
         model => (model, None),
     };
-    if !options.is_strict() && !model.has_levels() && !events.is_empty() {
+    // The page keeps its level from one history to the next, and labels it as one for transactions.
+    let requires_level = options.interface == Interface::Command || !events.has_invocations;
+    if requires_level && !options.is_strict() && !model.has_levels() && !events.is_empty() {
         return Err(LoadError::Isolation(translate(NO_LEVELS)));
     }
     // Detection needed paired operations, but the detected model may read nil differently.
-    if nil_is_unknown(model) != nil_is_unknown(options.model) {
+    if skips_nil(model, None) != skips_nil(options.model, None) {
         operations = pair(model, progress)?;
     }
     let detection = reason
@@ -220,10 +235,10 @@ fn load_events(
     let mut loader = Loader { operations: &operations, options, init, progress, detection };
     keys::require_clear(&operations, model, options)?;
     completion::check(&mut loader, model)?;
-    let notes = outcome::refusals_note(&operations).into_iter().collect();
     // If the detected model lacks an operation, tell the user why that model was chosen.
     let checker = start_model(model, &mut loader)?;
-    Ok(LoadedHistory { operations, model, reason, notes, checker, checker_by_times: None })
+    let has_initial_value = init != Value::Nil;
+    Ok(LoadedHistory { operations, model, reason, has_initial_value, checker, guesses: Vec::new() })
 }
 
 /// Calls the loader of a model.

@@ -70,7 +70,7 @@ impl<'a> Loader<'a, '_> {
         let mut history = History::default();
         self.replay(|op, time, is_end| {
             let id = op.index as u32;
-            match op.status() {
+            match op.checked_status() {
                 _ if !is_end => {
                     let (key, data) = convert(op)?;
                     history.invoke(time, op.invoke_event().process, key, data);

@@ -120,6 +120,8 @@ pub struct EventLog {
     /// False if the file has only completions, so that the real-time order is unknown. Each
     /// completion is then preceded by a copy of itself as its invocation.
     pub has_invocations: bool,
+    /// True if the events of the clients have no process, so that each transaction has its own.
+    pub(super) is_anonymous: bool,
 }
 
 impl Default for EventLog {
@@ -133,6 +135,7 @@ impl Default for EventLog {
             faults: Vec::new(),
             skipped: Skipped::default(),
             notes: Vec::new(),
+            is_anonymous: false,
             has_invocations: true,
         }
     }

@@ -86,6 +86,14 @@ impl ModelName {
         matches!(self, Self::ListAppend | Self::RwRegister)
     }
 
+    pub(super) fn is_register(self) -> bool {
+        matches!(self, Self::Register | Self::CasRegister | Self::MultiRegister)
+    }
+
+    pub(super) fn is_counter(self) -> bool {
+        matches!(self, Self::Counter | Self::GCounter | Self::PnCounter)
+    }
+
     /// Returns true if the model is checked without searching for an order of the operations.
     #[must_use]
     pub fn is_workload(self) -> bool {

@@ -6,7 +6,7 @@
 
 use super::interner::Interner;
 use super::loader::{ConvertedOp, OpError};
-use super::{Operation, RawOp, Value, workload};
+use super::{NilReads, Operation, RawOp, Value, workload};
 use crate::RegisterOp;
 use crate::history::model::{KeyValueOp, MicroOp, MutexOp, SetOp, TextFingerprint};
 use i18n::tr;
@@ -63,7 +63,8 @@ pub(super) fn register_op(
         ("write", Value::Nil) => return Err(tr!("a write needs a value").into()),
         ("write", value) => RegisterOp::Write(names.intern_value(value)?),
         ("cas", Value::Seq(pair)) if allows_cas && let Some([old, new]) = pair.exactly() => {
-            RegisterOp::Cas(names.intern_value(old)?, names.intern_value(new)?)
+            let (old, new) = (names.intern_value(old)?, names.intern_value(new)?);
+            if op.is_refused() { RegisterOp::RefusedCas(old) } else { RegisterOp::Cas(old, new) }
         }
         ("cas", other) if allows_cas => {
             return Err(tr!("a cas needs the value [old new], found {other}").into());
@@ -78,6 +79,7 @@ pub(super) fn register_op(
 pub(super) fn txn(
     op: Operation<'_>,
     names: &mut Interner,
+    mode: NilReads,
     nil_reads: &Cell<usize>,
 ) -> ConvertedOp<Vec<MicroOp>> {
     if !matches!(op.f(), "txn" | "read" | "write") {
@@ -95,8 +97,7 @@ pub(super) fn txn(
         match f.as_str() {
             // The result of a read is unknown if the transaction did not return.
             Some("r" | "read") if ok.is_none() => {}
-            // It is also unknown if it is nil although the register has an initial value.
-            Some("r" | "read") if value == 0 && names.given.contains(&register) => {
+            Some("r" | "read") if value == 0 && mode.skips(names.given.contains(&register)) => {
                 nil_reads.set(nil_reads.get() + 1);
             }
             Some("r" | "read") => data.push(MicroOp::Read(register, value)),
@@ -142,6 +143,7 @@ pub(super) fn mutex_key(op: RawOp<'_>) -> Option<Value<'_>> {
 
 pub(super) fn mutex_op(op: Operation<'_>, names: &mut Interner) -> ConvertedOp<MutexOp> {
     let data = match op.f() {
+        "acquire" if op.is_refused() => MutexOp::RefusedAcquire,
         "acquire" => MutexOp::Acquire,
         "release" => MutexOp::Release,
         _ => return Err(unknown(op, "acquire, release")),

@@ -4,8 +4,7 @@
 //! `acquire` or a `release` is *conditional*: it may be refused, and then has no effect.
 
 use super::workload::abbreviated;
-use super::{CheckOptions, EventType, Operation, Operations, RawOp, Setting, Value};
-use crate::OpStatus;
+use super::{CheckOptions, Operation, RawOp, Setting, Value};
 use i18n::tr;
 
 const ACKNOWLEDGEMENTS: [&str; 6] = ["", "ok", "true", "done", "success", "written"];
@@ -124,21 +123,5 @@ pub(super) fn require_familiar(
         result = abbreviated(result),
         refusal = options.interface.name(Setting::Refusal),
         none = options.interface.choice(Setting::Refusal, "false")
-    ))
-}
-
-/// Returns a note on the operations that ended in `ok` but were refused, if there are any.
-pub(super) fn refusals_note(operations: &Operations) -> Option<String> {
-    let mut refusals = operations.iter().filter_map(|op| {
-        let end = op.end_event().filter(|end| end.kind == EventType::Ok)?;
-        (op.status() == OpStatus::Failed).then_some((op, end))
-    });
-    let (op, end) = refusals.next()?;
-    Some(tr!(
-        "operations that returned a refusal, such as {value} on line {line}, count as failed \
-         ({count} in all); the check does not test whether a refusal was justified",
-        value = abbreviated(result(op.invoke(), operations.events().op(end))),
-        line = end.line,
-        count = 1 + refusals.count()
     ))
 }

@@ -60,12 +60,26 @@ impl<'a> Operation<'a> {
         Some(self.events.op(end))
     }
 
-    /// Returns the outcome. A read of nil from a register with an initial value carries no result,
-    /// so its outcome is unknown. Knossos treats every read of nil this way. A `cas`, an `acquire`
-    /// or a `release` that returned a refusal has failed.
+    /// Returns the outcome. It is unknown for a skipped read of nil. A `cas`, an `acquire` or a
+    /// `release` that returned a refusal has failed.
     #[must_use]
     pub fn status(self) -> OpStatus {
         self.pair.status
+    }
+
+    /// Returns true for a `cas` or an `acquire` that ended in `ok` with a refusal, which is an
+    /// observation of the state. A refused `release` is none, because it may come from a process
+    /// that does not own the lock.
+    #[must_use]
+    pub fn is_refused(self) -> bool {
+        self.status() == OpStatus::Failed
+            && self.end_event().is_some_and(|end| end.kind == EventType::Ok)
+            && self.f() != "release"
+    }
+
+    /// Returns the status in the checked history, in which a refusal is a successful read.
+    pub(super) fn checked_status(self) -> OpStatus {
+        if self.is_refused() { OpStatus::Ok } else { self.status() }
     }
 
     /// Returns the index of the invocation among the events.
@@ -97,6 +111,8 @@ impl<'a> Operation<'a> {
     pub fn describe(self, text: String) -> OpDescription {
         let &RawEvent { process, line, .. } = self.invoke_event();
         let end_line = self.end_event().map(|end| end.line);
+        let text =
+            if self.is_refused() { tr!("refused {operation}", operation = text) } else { text };
         let is_plain = text.len() <= TEXT_MAX && !text.contains(char::is_control);
         let text = if is_plain { text } else { displayed(&text, TEXT_MAX) };
         OpDescription { process, text, event: self.start(), line, end_line }

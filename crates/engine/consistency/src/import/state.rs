@@ -77,7 +77,7 @@ impl Objects {
         {
             return self.step(key, "write", result);
         }
-        self.step(key, invoke.f, value)
+        self.step(key, if op.is_refused() { "read" } else { invoke.f }, value)
     }
 
     /// Applies the operation named `f` to one key, and describes that key's new state.

@@ -156,7 +156,7 @@ pub(super) fn abbreviated(value: impl fmt::Display) -> String {
 }
 
 /// Returns true for a read that the test marked with `:final? true`.
-fn is_final(op: Operation<'_>) -> bool {
+pub(super) fn is_final(op: Operation<'_>) -> bool {
     op.f() == "read" && (op.invoke_event().is_final || op.end_event().is_some_and(|e| e.is_final))
 }
 
@@ -224,9 +224,6 @@ const TRIAL_STEPS_MAX: u64 = 200_000;
 /// Returns true if a short search shows that the history of a set is linearizable. Such a history
 /// satisfies either model. A final read shows that the test meant eventual consistency.
 fn is_plainly_linearizable(loader: &mut Loader<'_, '_>) -> Result<bool, LoadError> {
-    let is_final = |op: Operation<'_>| {
-        op.invoke_event().is_final || op.end_event().is_some_and(|end| end.is_final)
-    };
     if loader.operations.len() > TRIAL_OPERATIONS_MAX || loader.operations.iter().any(is_final) {
         return Ok(false);
     }

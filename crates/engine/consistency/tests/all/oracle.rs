@@ -204,6 +204,11 @@ fn a_register_agrees_with_brute_force() {
 #[test]
 fn a_cas_register_agrees_with_brute_force() {
     compare(&Register::default(), 40_000, &cas_op);
+    let with_refusals = |rng: &mut Rng| match rng.below(3) {
+        0 => RegisterOp::RefusedCas(rng.below(3)),
+        _ => cas_op(rng),
+    };
+    compare(&Register::default(), 40_000, &with_refusals);
 }
 
 #[test]
@@ -211,6 +216,9 @@ fn a_mutex_agrees_with_brute_force() {
     let op = |rng: &mut Rng| [MutexOp::Acquire, MutexOp::Release][rng.below(2) as usize];
     compare(&Mutex::default(), 20_000, &op);
     compare(&Mutex { held: true }, 20_000, &op);
+    let with_refusals =
+        |rng: &mut Rng| if rng.below(3) == 0 { MutexOp::RefusedAcquire } else { op(rng) };
+    compare(&Mutex::default(), 20_000, &with_refusals);
 }
 
 #[test]

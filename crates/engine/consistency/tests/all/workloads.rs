@@ -149,7 +149,8 @@ fn a_bank_keeps_its_total() {
         check_text(&text, "auto", init)
     };
     let (right, wrong) = ("1 ok read {0 3, 1 7}", "1 ok read {0 3, 1 0}");
-    holds(&bank(&format!("{right}; 1 ok read [10 0]"), None), "total of 10 was inferred");
+    unknown(&bank(&format!("{right}; 1 ok read [10 0]"), None), "has the total 10, but no read");
+    holds(&check(&format!("{right}; 1 ok read [10 0]")), "total of 10 was inferred");
     let overdrawn = history("1 ok read {0 -2, 1 12}; 1 ok read {0 5, 1 5}");
     violated(&check_text(&overdrawn, "auto", None), &[1], "negative balance -2 for account 0");
     holds(&check_text(&overdrawn, "bank-overdraft", None), "negative in 1 read");

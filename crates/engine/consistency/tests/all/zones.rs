@@ -1,6 +1,6 @@
 //! Tests the zone checker against the general search, and validates its orders and witnesses.
 
-use consistency::RegisterOp::{Cas, Read, Write};
+use consistency::RegisterOp::{Cas, Read, RefusedCas, Write};
 use consistency::history::zones::ZoneChecker;
 use consistency::{Budget, History, Model, OpStatus, Register, RegisterChecker, RegisterOp};
 use consistency::{LinearizationPoint, Status, Verdict, check_linearizability};
@@ -58,6 +58,7 @@ fn simulate(seed: u64, shape: Shape, init: u32) -> History<RegisterOp> {
                     Read(_) if is_faulty => *data = Read((written + 1).saturating_sub(below(6))),
                     Read(_) => *data = Read(*value),
                     Write(new) | Cas(_, new) => *value = new,
+                    RefusedCas(_) => {}
                 }
                 *is_applied = true;
                 continue;

@@ -54,7 +54,9 @@ pub(super) fn sources(ops: &[&Op<RegisterOp>]) -> Vec<Source> {
     };
     let source = |(index, op): (usize, &&Op<RegisterOp>)| match (op.end, op.data) {
         (OpStatus::Ok, RegisterOp::Read(value)) => source_of_read(op, value),
-        (OpStatus::Failed, _) | (_, RegisterOp::Read(_)) => Source::Unknown,
+        (OpStatus::Failed, _) | (_, RegisterOp::Read(_) | RegisterOp::RefusedCas(_)) => {
+            Source::Unknown
+        }
         (_, RegisterOp::Write(_) | RegisterOp::Cas(..)) => Source::Write(index as u32),
     };
     ops.iter().enumerate().map(source).collect()

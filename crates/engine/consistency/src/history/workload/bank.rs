@@ -172,8 +172,9 @@ impl Workload for Bank {
             _ if self.negative.is_some() && !self.allows_overdrafts => Status::Violated,
             Some((_, TotalSource::Given)) if self.reads > 0 => Status::Holds,
             // One read always agrees with a total that was inferred from it.
-            Some(_) if self.reads > 1 => Status::Holds,
-            // There are too few reads to decide. `Slice` says that no budget was exhausted.
+            Some((_, TotalSource::InitialRead(_))) if self.reads > 1 => Status::Holds,
+            // Reads that follow a transfer may all have the same wrong total. `Slice` says that no
+            // budget was exhausted.
             _ => Status::Unknown(Limit::Slice),
         }
     }

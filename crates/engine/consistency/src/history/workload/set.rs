@@ -61,6 +61,8 @@ pub enum ElementFault {
 #[derive(Default)]
 pub struct GSet {
     sets: BTreeMap<u32, Set>,
+    /// True if a [`GSet::lagging`] read makes the verdict unknown.
+    doubts_lagging: bool,
     /// The violation whose read returned first.
     pub violation: Option<BadRead>,
     /// A read that returned the element of the violation, and ended after the violating read.
@@ -167,6 +169,18 @@ impl Set {
 }
 
 impl GSet {
+    /// Creates a check. If `doubts_lagging`, a [`GSet::lagging`] read makes the verdict unknown.
+    #[must_use]
+    pub fn new(doubts_lagging: bool) -> Self {
+        Self { doubts_lagging, ..Self::default() }
+    }
+
+    /// Returns the lagging read that makes the verdict unknown, if there is one.
+    #[must_use]
+    pub fn doubtful_read(&self) -> Option<BadRead> {
+        self.lagging.filter(|_| self.doubts_lagging)
+    }
+
     fn report(&mut self, history: &History<GSetOp>, bad: BadRead) {
         let returned = |bad: BadRead| history.op(bad.read).ret;
         if self.violation.is_none_or(|other| returned(bad) < returned(other)) {
@@ -237,7 +251,10 @@ impl Workload for GSet {
     fn status(&self) -> Status {
         if self.violation.is_some() {
             Status::Violated
-        } else if self.lacks_final_read || self.undecided.is_some() || self.unread == self.known {
+        } else if self.lacks_final_read
+            || self.undecided.or(self.doubtful_read()).is_some()
+            || self.unread == self.known
+        {
             // The history is inconclusive. `Slice` says that no budget was exhausted.
             Status::Unknown(Limit::Slice)
         } else {

@@ -145,7 +145,7 @@ impl Clusters {
                     true
                 }
             },
-            RegisterOp::Write(_) | RegisterOp::Cas(..) => false,
+            RegisterOp::Write(_) | RegisterOp::Cas(..) | RegisterOp::RefusedCas(_) => false,
         };
         self.keys[key as usize].needs_search |= !is_distinct && !has_failed(id);
     }

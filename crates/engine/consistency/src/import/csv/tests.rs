@@ -88,11 +88,25 @@ fn no_event_is_taken_for_a_title_or_a_note() {
 
 #[test]
 fn skipped_lines_columns_and_times_are_reported() {
-    let text = "Run\ntime,process,type,f,node\n12:00:01,0,invoke,read,n1\nEnd";
+    let text = "Run\ntime,process,type,f,node\nnoon,0,invoke,read,n1\nEnd";
     let events = parse(text, Format::Auto).expect("a table");
     assert_eq!((events.len(), events.skipped.lines), (1, 2));
     assert_eq!(events.notes[0], "this column was ignored: node");
-    assert!(events.notes[1].starts_with("the times were ignored, because \"12:00:01\" on line 3"));
+    assert!(events.notes[1].starts_with("the times were ignored, because \"noon\" on line 3"));
+}
+
+#[test]
+fn timestamps_count_from_the_earliest() {
+    for (first, second, gap_us) in [
+        ("12:00:01", "12:00:01.25", 250_000),
+        ("2024-02-28 23:59:59,5", "2024-03-01 00:00:00,123456789", 86_400_623_456),
+        ("2025-12-31T23:59:59Z", "2026-01-01T05:30:00+05:30", 1_000_000),
+        ("2026-03-01 12:00:00 -0130", "2026-03-01 14:30:02+01", 2_000_000),
+    ] {
+        let text = format!("time;process;type;f\n{first};0;invoke;read\n{second};0;ok;read");
+        let events = parse(&text, Format::Auto).expect("a table");
+        assert_eq!([events[0].time_us, events[1].time_us], [Some(0), Some(gap_us)], "{text}");
+    }
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Reads the time column of a table.
 
+use super::timestamp::timestamp_us;
 use crate::import::builder::Builder;
 use crate::import::{LoadError, ParseError};
 use i18n::tr;
@@ -17,7 +18,7 @@ pub(super) struct TimeColumn<'a> {
     pub(super) cells: Vec<Cow<'a, str>>,
     unit: Option<Unit>,
     /// True for `time_us`, the column that Bivalent writes. A bad cell is then an error. In any
-    /// other column, which may hold dates, it only causes a note.
+    /// other column, it only causes a note.
     is_strict: bool,
 }
 
@@ -35,12 +36,20 @@ impl TimeColumn<'_> {
         Some(Self { column, cells: Vec::new(), unit, is_strict: strict.is_some() })
     }
 
-    /// Sets the time of each event.
+    /// Sets the time of each event. Timestamps count from the earliest one.
     pub(super) fn apply(
         self,
         table: &Table<'_>,
         builder: &mut Builder<'_, '_>,
     ) -> Result<(), LoadError> {
+        let stamps = self.cells.iter().map(|cell| timestamp_us(unquote(cell)));
+        if let Some(stamps) = stamps.collect::<Option<Vec<u64>>>() {
+            let first = stamps.iter().copied().min().unwrap_or(0);
+            for (event, stamp) in builder.log.events.iter_mut().zip(stamps) {
+                event.time_us = Some(stamp - first);
+            }
+            return Ok(());
+        }
         let notation = self.notation(table, builder)?;
         let (unit, note) = self.unit.map_or_else(|| self.guess_unit(notation), |unit| (unit, None));
         for (index, cell) in self.cells.iter().map(|cell| unquote(cell)).enumerate() {

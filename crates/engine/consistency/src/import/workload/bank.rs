@@ -146,6 +146,10 @@ fn explain(bank: &Bank, context: &Context) -> Findings {
     } else if let Status::Unknown(_) = bank.status() {
         findings.explanation = match bank.reads {
             0 => tr!("no read succeeded, so there was nothing to check").to_owned(),
+            2.. if matches!(source, TotalSource::MostReads(..)) => {
+                tr!("every read has the total {total}, but no read precedes the transfers, so the \
+                 initial total is unknown; give it with {init}")
+            }
             _ => tr!("there are too few reads to infer the total; give it with {init}"),
         };
         return findings;

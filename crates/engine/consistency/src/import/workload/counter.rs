@@ -6,7 +6,7 @@ use crate::history::workload::Workload;
 use crate::history::workload::counter::{Counter, CounterOp, WrongValue};
 use crate::import::interner::Interner;
 use crate::import::loader::{Loader, invalid_init};
-use crate::import::{ModelName, Value, ops};
+use crate::import::{ModelName, NilReads, Value, ops};
 use i18n::tr;
 
 /// Loads a counter of one of the three models. A g-counter accepts no negative add.
@@ -16,6 +16,8 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, model: ModelName) -> 
         init => integer(init, tr!(const "the counter's value"))
             .map_err(|message| invalid_init(&message))?,
     };
+    // A database returns nil for a counter that nobody has touched.
+    let nil = if loader.options.nil_reads == NilReads::Check { 0 } else { init };
     let mut names = Interner::default();
     let history = loader.history(|op| {
         super::require_same_key(op)?;
@@ -30,10 +32,9 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, model: ModelName) -> 
                 amount => CounterOp::Add(amount),
             },
             ("read", value) => CounterOp::Read {
-                // A database returns nil for a counter that nobody has touched.
                 value: value
                     .filter(|value| *value != Value::Nil)
-                    .map_or(Ok(init), |value| integer(value, tr!(const "the result of a read")))?,
+                    .map_or(Ok(nil), |value| integer(value, tr!(const "the result of a read")))?,
                 is_final: is_final(op),
             },
             _ => return Err(ops::unknown(op, "add, read")),

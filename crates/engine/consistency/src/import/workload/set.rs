@@ -38,7 +38,9 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, is_broadcast: bool) -
         Ok((names.intern_key(key), data))
     })?;
     let context = Context::new(loader, names);
-    Ok(WorkloadCheck::start((GSet::default(), history), context, criterion, explain))
+    // A detected g-set is also checked as a linearizable set, which finds every stale read.
+    let set = GSet::new(is_broadcast && loader.detection.is_some());
+    Ok(WorkloadCheck::start((set, history), context, criterion, explain))
 }
 
 fn explain(set: &GSet, context: &Context) -> Findings {
@@ -63,6 +65,15 @@ fn explain(set: &GSet, context: &Context) -> Findings {
             let (reader, element) = names(bad);
             tr!("{reader} lacks the element {element}, but no final read follows the last add, so \
                  the element may be late rather than lost")
+        }
+        None if let Some(bad) = set.doubtful_read() => {
+            let (reader, element) = names(bad);
+            tr!(
+                "{reader} lacks the element {element}, and that process did not read again; mark \
+                 the final reads with :final? true, or use {choice} to count only the last read \
+                 of the history as final",
+                choice = context.interface.model("broadcast")
+            )
         }
         None => tr!("no final read returned an element, so there was nothing to check").to_owned(),
     };

@@ -111,7 +111,8 @@ pub fn history(model: ModelName, seed: u64, size: usize) -> Vec<Op> {
                 let acts =
                     op.end == End::Ok || source.below(4) < if op.end == End::Fail { 1 } else { 3 };
                 if acts && !source.execute(op) && op.end == End::Ok {
-                    op.end = End::Fail;
+                    let is_refusal = op.call != Call::Release && index % 2 == 0;
+                    op.end = if is_refusal { End::Refused } else { End::Fail };
                 }
                 running.push((index, true));
             } else if op.end != End::Never {
@@ -190,10 +191,10 @@ pub fn edn(model: ModelName, ops: &[Op]) -> String {
         };
         let request = fields(model, &op.call, None);
         lines.push((op.start, event("invoke", request.clone())));
-        let is_conditional = matches!(op.call, Call::Cas(..) | Call::Acquire | Call::Release);
         let completion = match op.end {
             End::Ok => event("ok", fields(model, &op.call, Some(&op.result))),
-            End::Fail if is_conditional && process % 2 == 0 => {
+            End::Refused => event("ok", (request.0, "false".into())),
+            End::Fail if op.call == Call::Release && process % 2 == 0 => {
                 event("ok", (request.0, "false".into()))
             }
             End::Fail => event("fail", request),

@@ -24,6 +24,8 @@ pub enum Call {
 pub enum End {
     Ok,
     Fail,
+    /// A `cas` or an `acquire` that returned a refusal.
+    Refused,
     Info,
     Never,
 }
@@ -113,9 +115,14 @@ pub fn is_bank(model: ModelName) -> bool {
 /// Returns true if some order of the operations of one object explains every result. An operation
 /// that is not `Ok` may be left out, and may have any result.
 fn has_order(model: ModelName, state: &Values, left: &[Op]) -> bool {
-    let must_precede = |first: &Op, second: &Op| first.end == End::Ok && first.stop < second.start;
+    let has_returned = |op: &Op| matches!(op.end, End::Ok | End::Refused);
+    let must_precede = |first: &Op, second: &Op| has_returned(first) && first.stop < second.start;
     let can_start_with = |next: usize| {
         let op = &left[next];
+        if op.end == End::Refused {
+            let rest = [&left[..next], &left[next + 1..]].concat();
+            return outcomes(model, state, &op.call).is_empty() && has_order(model, state, &rest);
+        }
         let is_drain = op.call == Call::Drain;
         let call = if is_drain { &Call::Dequeue } else { &op.call };
         outcomes(model, state, call).into_iter().any(|(state, result)| {
@@ -135,7 +142,7 @@ fn has_order(model: ModelName, state: &Values, left: &[Op]) -> bool {
         })
     };
     let is_first = |next: &usize| !left.iter().any(|other| must_precede(other, &left[*next]));
-    left.iter().all(|op| op.end != End::Ok) || (0..left.len()).filter(is_first).any(can_start_with)
+    !left.iter().any(has_returned) || (0..left.len()).filter(is_first).any(can_start_with)
 }
 
 /// Returns the sum of each set of adds that includes all the `required` ones.
