@@ -110,9 +110,27 @@ test("tabs with their own drafts return to them after a reload", () => {
   second.type("ab");
   first.notify();
   assert.deepEqual([first.shown, second.restorable()], ["a", ["a"]]);
-  second.keeper.saveInTab("file");
+  second.keeper.saveInTab("file", true);
   const reloaded = [first, second].map(({ session }) => openTab({ tabKey: "tab", session }).shown);
   assert.deepEqual([reloaded, localStorage.get(KEY)], [["a", "file"], "ab"]);
+});
+
+test("the previous draft of a tab with its own draft is never from another tab", () => {
+  const first = openTab({ tabKey: "tab" });
+  const second = openTab({ tabKey: "tab" });
+  for (const text of ["a", "b"]) first.type(text, true);
+  second.notify();
+  assert.equal(second.keeper.previous, undefined);
+  for (const text of ["x", "y"]) second.type(text, true);
+  first.notify();
+  const reloaded = openTab({ tabKey: "tab", session: first.session });
+  assert.deepEqual(
+    [first, reloaded, second].map(({ keeper }) => keeper.previous),
+    ["a", "a", "x"],
+  );
+  assert.deepEqual(first.restorable().sort(), ["a", "x", "y"]);
+  first.keeper.open(first.store, { linked: "link" });
+  assert.equal(first.keeper.previous, "b");
 });
 
 test("a full storage overwrites no draft, and deleting the earlier drafts makes room", () => {

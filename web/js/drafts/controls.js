@@ -45,7 +45,7 @@ export function connectDraftControls(keeper, { status, restore, list, fallback }
   /** @type {(() => void)[]} the action of each entry of the list, after its heading */
   let actions = [];
   onChoice(list, (index) => actions[index - 1]?.());
-  restore.onclick = () => keeper.replace(keeper.restorable[0].script);
+  restore.onclick = () => keeper.replace(keeper.previous ?? keeper.text);
   keeper.addEventListener("change", () => {
     const [drafts, starts, focused] = [keeper.restorable, labels.starts?.() ?? [], document.activeElement];
     const canDelete = keeper.store.earlier.length > 0;
@@ -65,7 +65,7 @@ export function connectDraftControls(keeper, { status, restore, list, fallback }
     list.selectedIndex = 0;
     show(list, list.length > 1);
     text(restore, keeper.source === "link" ? tr("Restore your draft") : tr("Restore the previous draft"));
-    show(restore, drafts.length > 0);
+    show(restore, keeper.previous != null);
     showStatus(status, keeper, labels, canDelete);
     if ([restore, list].some((el) => el === focused && el.hidden)) fallback.focus({ preventScroll: true });
   });

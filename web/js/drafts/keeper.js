@@ -26,6 +26,8 @@ export class DraftKeeper extends EventTarget {
   source = "storage";
   /** @type {string | null} the draft of this tab, if it does not follow other tabs */
   #tabDraft = null;
+  /** @type {string | null} the draft that `#tabDraft` has replaced */
+  #replaced = null;
   #tabKey;
   #show;
   #isShowing = false;
@@ -35,7 +37,7 @@ export class DraftKeeper extends EventTarget {
   constructor({ show, tabKey, signal }) {
     super();
     [this.#show, this.#tabKey] = [show, tabKey];
-    if (tabKey) this.#tabDraft = inSession((session) => session.getItem(tabKey)) ?? null;
+    if (tabKey) [this.#tabDraft, this.#replaced] = [tabKey, `replaced-${tabKey}`].map((key) => inSession((it) => it.getItem(key)) ?? null);
     // A page that returns from the browser's back/forward cache has missed the events of the storage.
     for (const type of ["storage", "pageshow"]) addEventListener(type, () => this.store && this.#follow(), { signal });
   }
@@ -53,6 +55,13 @@ export class DraftKeeper extends EventTarget {
     return [...latest.map((script) => ({ script, time: 0 })), ...earlier].filter(({ script }) => script !== this.text);
   }
 
+  /** @returns {string | undefined} the draft that preceded the editor's content. It is never from a tab that this one does not follow. */
+  get previous() {
+    const drafts = this.restorable.map(({ script }) => script);
+    if (!this.#tabKey) return drafts[0];
+    return drafts.find((draft) => draft === this.#tabDraft) ?? drafts.find((draft) => draft === this.#replaced);
+  }
+
   /**
    * Returns the content with which the editor opens: that of a link, or else the draft, or else the initial content.
    * @param {DraftStore} store
@@ -62,6 +71,9 @@ export class DraftKeeper extends EventTarget {
     this.store = store;
     if (this.#tabDraft != null && !store.has(this.#tabDraft)) store.keep(this.#tabDraft);
     const draft = this.#draft ?? initial;
+    // A new tab continues the stored drafts, and from then on has its own.
+    if (this.#tabKey && this.#tabDraft == null)
+      [this.#tabDraft, this.#replaced] = [draft, store.earlier.find((it) => it.script !== draft)?.script ?? null];
     this.#set(linked ?? draft, linked == null || linked === draft ? "storage" : "link");
     return this.text;
   }
@@ -74,22 +86,25 @@ export class DraftKeeper extends EventTarget {
   save(text, isReplaced = false) {
     if (this.#isShowing) return;
     this.store.save(text, isReplaced ? null : this.text);
-    this.saveInTab(text);
+    this.saveInTab(text, isReplaced || this.source === "link");
   }
 
   /**
    * Saves the editor's content for a reload of this tab only. This suits a file, of which the reader has the original.
    * @param {string} text
+   * @param {boolean} isReplaced true if the change discards the previous content
    */
-  saveInTab(text) {
-    const key = this.#tabKey;
+  saveInTab(text, isReplaced) {
+    const [key, old] = [this.#tabKey, this.#tabDraft];
     if (key) {
       this.#tabDraft = text;
-      inSession((session) => {
-        // If the browser refuses the text, a reload must not open an older one as this tab's.
-        session.removeItem(key);
-        session.setItem(key, text);
-      });
+      setInSession(key, text);
+      if (isReplaced && old !== text && this.store.isOwn(old)) {
+        // Another tab may have changed the stored draft.
+        if (!this.store.has(old)) this.store.keep(old);
+        this.#replaced = old;
+        setInSession(`replaced-${key}`, old);
+      }
     }
     this.#set(text, "reader");
   }
@@ -139,6 +154,15 @@ export class DraftKeeper extends EventTarget {
     }
     this.dispatchEvent(new Event("change"));
   }
+}
+
+/** @param {string} key @param {string} text */
+function setInSession(key, text) {
+  inSession((session) => {
+    // If the browser refuses the text, a reload must not find an older one.
+    session.removeItem(key);
+    session.setItem(key, text);
+  });
 }
 
 /** Only Apple's browser engine deletes an idle site's data. It decides without a prompt, whereas Firefox would show one. */
