@@ -96,10 +96,10 @@ fn custom_latencies_are_applied_and_invalid_lines_are_reported() {
                 document.querySelector('.samples').dispatchEvent(Object.assign(event, { dataTransfer }))";
     let ping = [10, 20, 30].map(|ms| format!("Reply from b: bytes=32 time={ms}ms TTL=61\r\n"));
     reader.run(drop, &[json!(ping.concat())]);
-    reader.wait_for_text(".samples", "Read 3 samples from ping replies.");
+    reader.wait_for_text(".samples", "Read 3 round-trip times from ping replies.");
     reader.wait_for("no error", "return !document.querySelector('.samples .error')");
     reader.apply_paste_box();
-    reader.wait_for("the link", "return /p50=20ms&p99=30ms/.test(location.search)");
+    reader.wait_for("the link", "return /p50=10ms&p99=15ms/.test(location.search)");
 
     reader.open_run("partitions/?n=40&len=9000s&hb=90s");
     for message in ["it was set to 9", "it was set to 600 s", "it was set to 60 s"] {

@@ -166,16 +166,23 @@ fn latencies(text: &str, choices: Choices) -> Preview {
                 (tr!("99th percentile"), 99),
                 (tr!("Maximum"), 100),
             ];
-            let key = |(key, percent)| (key, format!("{}us", samples.percentile(percent)));
-            Preview {
-                message: tr!(
-                    "Read {count} sample from {source}. The diagram uses it as the delay of one \
+            let key = |(key, percent)| (key, format!("{}us", samples.message_delay(percent)));
+            let source = &samples.source;
+            let message = if samples.are_round_trips {
+                tr!("Read {count} round-trip time from {source}. The diagram uses half of it as \
+                     the delay of one message."
+                    | "Read {count} round-trip times from {source}. The diagram uses half of their \
+                       median and 99th percentile as the delay of one message."
+                        % count)
+            } else {
+                tr!("Read {count} sample from {source}. The diagram uses it as the delay of one \
                      message."
-                        | "Read {count} samples from {source}. The diagram uses their median and \
-                           99th percentile as the delay of one message."
-                            % count,
-                    source = samples.source
-                ),
+                    | "Read {count} samples from {source}. The diagram uses their median and \
+                       99th percentile as the delay of one message."
+                        % count)
+            };
+            Preview {
+                message,
                 rows: ranks.map(row).into(),
                 keys: [("p50", 50), ("p99", 99)].map(key).into(),
                 notes: samples.notes,

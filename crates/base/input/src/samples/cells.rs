@@ -20,6 +20,8 @@ pub struct Samples {
     sorted: Vec<u64>,
     /// The origin of the samples, such as `the list` or `column "rtt"`.
     pub source: String,
+    /// True if the samples are known to be round trips, and not the delays of single messages.
+    pub are_round_trips: bool,
     /// The number of skipped lines. Blank lines and a table's header do not count.
     pub skipped: usize,
     /// Sentences that report the skipped lines and any assumptions.
@@ -37,12 +39,18 @@ impl Samples {
         let rank = (self.sorted.len() * percent.min(100)).div_ceil(100).max(1);
         self.sorted[rank - 1]
     }
+
+    /// Returns a percentile of the delay of one message, which is half of a round trip.
+    pub fn message_delay(&self, percent: usize) -> u64 {
+        self.percentile(percent).div_ceil(if self.are_round_trips { 2 } else { 1 })
+    }
 }
 
 /// The cells that hold the latencies of a pasted text, before they are read as numbers.
 #[derive(Default)]
 pub(super) struct Cells<'a> {
     pub source: String,
+    pub are_round_trips: bool,
     /// Each cell with its line number, in the order of the lines.
     pub values: Vec<(usize, Cow<'a, str>)>,
     /// The unit that a header or a title states.
@@ -117,7 +125,8 @@ impl Cells<'_> {
         samples_us.sort_unstable();
         notes.append(&mut self.notes);
         let skipped = self.skipped.iter().map(|skipped| skipped.count).sum();
-        Ok(Samples { sorted: samples_us, source: self.source, skipped, notes })
+        let Self { source, are_round_trips, .. } = self;
+        Ok(Samples { sorted: samples_us, source, are_round_trips, skipped, notes })
     }
 
     /// Decides the decimal sign. A cell that stays ambiguous, such as `1,250`, makes the whole text

@@ -133,6 +133,7 @@ impl<'a> Columns<'a> {
         // The option after the last column reads the text as a list.
         let Some(column) = self.numeric.get(option) else { return list::cells(self.text) };
         let mut cells = Cells::new(column.label());
+        cells.are_round_trips = super::vocabulary::names_round_trip(&column.name);
         cells.separator = Some(self.table.separator());
         cells.unit = self.unit(column);
         for (line, title) in self.table.titles() {

@@ -88,6 +88,7 @@ impl<'a> Log<'a> {
         let field = &self.fields
             [option.ok_or(tr!("It is unclear which field is the latency. Choose one."))?];
         let mut cells = Cells::new(tr!("the field \"{name}\"", name = quote(&field.name)));
+        cells.are_round_trips = super::vocabulary::names_round_trip(&field.name);
         // nginx writes seconds with three decimals.
         let has_three_decimals =
             |cell: &String| cell.split_once('.').is_some_and(|(_, end)| end.len() == 3);

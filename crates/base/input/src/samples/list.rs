@@ -2,6 +2,7 @@
 
 use super::cells::{Cells, lines};
 use super::skipped::SkipReason;
+use super::vocabulary::names_round_trip;
 use crate::number::{Unit, is_missing, is_number};
 use crate::quote;
 use crate::table::unquote;
@@ -24,6 +25,7 @@ pub(super) fn cells(text: &str) -> Result<Cells<'_>, String> {
     let is_one_per_line =
         numeric_lines().filter(|tokens| tokens.len() == 1).count() * 2 > numeric_lines().count();
     let mut cells = Cells::new(tr!("the list"));
+    cells.are_round_trips = split_lines.first().is_some_and(|(_, line, _)| names_round_trip(line));
     for (line_number, line, mut tokens) in split_lines {
         if commas_separate {
             tokens = tokens.iter().flat_map(|token| token.split(',')).map(unquote).collect();

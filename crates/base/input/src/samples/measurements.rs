@@ -2,7 +2,7 @@
 //! output of k6. Durations, byte counts and request counts then share the column of values.
 
 use super::cells::Cells;
-use super::vocabulary::{OTHER_QUANTITIES, has_word, names_latency};
+use super::vocabulary::{OTHER_QUANTITIES, has_word, names_latency, names_round_trip};
 use crate::number::{Unit, is_missing, is_number};
 use crate::table::{Row, Table, unquote};
 use crate::{quote, words};
@@ -102,6 +102,7 @@ impl Measurements {
     pub fn label<'a>(&self, index: usize, mut cells: Cells<'a>) -> Cells<'a> {
         let name = self.name(index);
         cells.source = tr!("the rows of \"{name}\"", name = quote(name));
+        cells.are_round_trips = names_round_trip(name);
         cells.unit = Unit::in_label(name).or(cells.unit);
         cells
     }

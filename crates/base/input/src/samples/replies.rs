@@ -7,6 +7,7 @@
 use super::cells::{Cells, lines};
 use super::skipped::SkipReason;
 use super::summaries::is_statistic;
+use super::vocabulary::names_round_trip;
 use crate::number::{Unit, is_missing, is_number};
 use crate::quote;
 use i18n::tr;
@@ -60,6 +61,7 @@ pub(super) fn find<'a>(text: &'a str, durations: &[&str]) -> Option<Result<Cells
         }
     }
     let mut cells = Cells::new(if is_ping { tr!("ping replies") } else { tr!("log lines") });
+    cells.are_round_trips = is_ping || replies().any(|(_, reply)| names_round_trip(reply.field));
     let mut bound_lines = Vec::new();
     for (line_number, line, reply) in parsed_lines {
         match reply.filter(|reply| reply.is_ping == is_ping) {
@@ -157,6 +159,7 @@ fn number_and_word(text: &str) -> Option<(&str, &str)> {
 /// Reads the output of `fping -C N -q`: `host : 1.21 - 1.35`, where a dash is a lost packet.
 fn fping_lists(text: &str) -> Option<Cells<'_>> {
     let mut cells = Cells::new(tr!("ping replies"));
+    cells.are_round_trips = true;
     let mut lost = 0;
     for (line_number, line) in lines(text) {
         let (host, times) = line.split_once(" : ")?;
@@ -192,6 +195,7 @@ fn psql_timings(text: &str) -> Option<Cells<'_>> {
         (is_time && word == "ms" && decimals.len() == 3).then(|| format!("{number} ms"))
     };
     let mut cells = Cells::new(tr!("psql's timings"));
+    cells.are_round_trips = true;
     for (line_number, line) in lines(text) {
         match timing(line) {
             Some(time) => cells.values.push((line_number, time.into())),

@@ -3,6 +3,10 @@
 /// Parts of a header that name a latency.
 const LATENCY: &str =
     "laten rtt ping delay duration elapsed response took roundtrip dauer laufzeit";
+/// Words that name a round trip, and words that rule it out.
+const ROUND_TRIP: &str =
+    "rtt rtts rt ping roundtrip round request req response took elapsed duration total";
+const ONE_WAY: &str = "one oneway owd half";
 /// Words of a header that name a latency or a point in time.
 pub(super) const TIME: &str = "time zeit temps tiempo tempo";
 /// Words of a header that name another quantity.
@@ -26,4 +30,10 @@ pub(super) fn has_word(name: &[String], words: &str) -> bool {
 /// Returns true if a name's lower-case words name a latency.
 pub(super) fn names_latency(name: &[String]) -> bool {
     LATENCY.split(' ').any(|part| name.iter().any(|word| word.starts_with(part)))
+}
+
+/// Returns true if a name describes the time from a request to its response.
+pub(super) fn names_round_trip(name: &str) -> bool {
+    let name = crate::words(name);
+    has_word(&name, ROUND_TRIP) && !has_word(&name, ONE_WAY)
 }

@@ -62,6 +62,28 @@ fn ping_gives_its_times_and_nothing_else() {
 }
 
 #[test]
+fn a_message_takes_half_of_a_round_trip() {
+    for (text, delay_us) in [
+        ("64 bytes from db2: icmp_seq=1 ttl=57 time=40.0 ms", 20_000),
+        ("Reply from 192.0.2.7: bytes=32 time=40ms TTL=128", 20_000),
+        ("b : 40.0 - 40.0", 20_000),
+        ("b is alive (40.0 ms)", 20_000),
+        ("Time: 40.000 ms", 20_000),
+        ("path=/a took=40ms", 20_000),
+        ("path=/a status=200 request_time=0.040", 20_000),
+        ("seq,rtt_ms\n1,40\n2,40", 20_000),
+        ("Round-trip time (ms)\n40\n40", 20_000),
+        ("metric_name,metric_value\nhttp_reqs,1\nhttp_req_duration,40", 20_000),
+        ("seq,one-way duration (ms)\n1,40\n2,40", 40_000),
+        ("seq,delay_ms\n1,40\n2,40", 40_000),
+        ("40\n40", 40_000),
+    ] {
+        let found = samples(text);
+        assert_eq!((found.percentile(50), found.message_delay(50)), (40_000, delay_us), "{text}");
+    }
+}
+
+#[test]
 fn lists_and_tables_give_the_same_samples() {
     assert_all(
         &[9_500, 11_900, 12_400],
