@@ -66,7 +66,8 @@ time to the farthest node of the fastest quorum.
 
 --matrix needs only the times from the client to the nodes. A name matches a region in any letter
 case and with any punctuation, so east-us finds \"East US\". A code such as eu-west-1 also matches
-within a longer name.
+within a longer name. A name may be an IP address. Put a name in quotes if it has a space or a
+port, or if its IPv6 address is followed by a capacity.
 
 The exit status is 1 if some read quorum and some write quorum do not intersect.
 
@@ -328,8 +329,7 @@ impl Nodes {
 
     /// Finds or adds the node for a word such as `a` or `a:100/50`.
     fn node(&mut self, word: &str) -> Result<NodeId, String> {
-        let (name, capacity_text) =
-            word.split_once(':').map_or((word, None), |(name, suffix)| (name, Some(suffix)));
+        let (name, capacity_text) = split_name(word);
         let index = self.names.iter().position(|known| known == name).unwrap_or(self.names.len());
         if index == machine::NODES_MAX {
             return Err(format!("the system has more than {index} nodes"));
@@ -352,6 +352,18 @@ impl Nodes {
 
     fn names_of(&self, set: NodeSet) -> Vec<String> {
         set.iter().map(|node| self.names[node.index()].clone()).collect()
+    }
+}
+
+/// Splits a word into a node's name, without its quotes, and the text of its capacity.
+fn split_name(word: &str) -> (&str, Option<&str>) {
+    let quoted = ['"', '\''].iter().find_map(|&it| word.strip_prefix(it)?.split_once(it));
+    match quoted {
+        Some((name, "")) => (name, None),
+        Some((name, rest)) => (name, Some(rest.strip_prefix(':').unwrap_or(word))),
+        // The colons of an IPv6 address are part of the name.
+        None if word.parse::<std::net::Ipv6Addr>().is_ok() => (word, None),
+        None => word.rsplit_once(':').map_or((word, None), |(name, rest)| (name, Some(rest))),
     }
 }
 

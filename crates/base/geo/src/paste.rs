@@ -135,7 +135,11 @@ impl RttTable {
             join_limited(indices.iter().map(|&index| quote(&self.names[index])), LISTED_NAMES_MAX)
         };
         let all: Vec<_> = (0..self.names.len()).collect();
-        for matcher in matchers {
+        // The looser matchers ignore punctuation, which tells 10.0.1.11 from 10.0.11.1.
+        let address = |name: &str| name.parse::<std::net::IpAddr>().ok();
+        let has_address = |known: &str| address(known) == address(name) || has_word(known);
+        let address_matchers: [&dyn Fn(&str) -> bool; 1] = [&has_address];
+        for matcher in if address(name).is_some() { &address_matchers[..] } else { &matchers } {
             let found: Vec<_> =
                 all.iter().copied().filter(|&index| matcher(&self.names[index])).collect();
             match found[..] {

@@ -134,3 +134,27 @@ fn an_error_reports_its_cause_and_position() {
     assert_eq!(status, 0);
     assert!(errors.contains("note: standard input: Row a, column c: \"fast\""), "{errors}");
 }
+
+#[test]
+fn a_node_can_have_any_name_that_a_table_accepts() {
+    for (hosts, may_be_bare) in [
+        (["192.0.2.10", "192.0.2.21", "192.0.2.22", "192.0.2.23"], true),
+        (["198.51.100.100", "198.51.100.101", "198.51.100.102", "198.51.100.103"], true),
+        (["2001:db8::10", "2001:db8::21", "fe80::22", "::1"], true),
+        (["0.db.example", "1.db.example", "2.db.example", "3.db.example"], true),
+        (["192.0.2.1:7000", "192.0.2.1:7001", "192.0.2.1:7002", "192.0.2.1:7003"], false),
+        (["Old office", "1st floor", "East US (Virginia)", "a+b"], false),
+    ] {
+        let [client, a, b, c] = hosts;
+        let table = format!("{client},{a},14ms\n{client},{b},73ms\n{client},{c},162ms\n");
+        for q in ["\"", "'"].into_iter().chain(may_be_bare.then_some("")) {
+            let system = format!("majority({q}{a}{q}, {q}{b}{q}, {q}{c}{q})");
+            let found = analyse(&[&system, "--matrix", "-", "--from", client], &table);
+            assert_eq!((&found["nodes"], &found["latency_ms"]), (&json!([a, b, c]), &json!(73.0)));
+        }
+    }
+    let weighted = analyse(&["3 of (2 192.0.2.1:100, '::1':100/100, 192.0.2.3:100)"], "");
+    assert!(weighted["resilience"] == 0 && is_near(&weighted["capacity"], 100.0), "{weighted}");
+    let similar = quorum(&["192.0.2.21", "--matrix", "-", "--from", "a"], "a,192.0.22.1,14\n");
+    assert!(similar.2.contains("unknown region"), "{similar:?}");
+}

@@ -71,7 +71,10 @@ impl fmt::Display for Problem {
             }
             Self::VotesOutOfRange => write!(f, "a number of votes must be from 1 to {VOTES_MAX}"),
             Self::LeadingDigit(word) => {
-                write!(f, "\"{word}\" is not a node name: a name must begin with a letter")
+                write!(
+                    f,
+                    "\"{word}\" is not a node name: put a name that begins with a digit in quotes"
+                )
             }
             Self::TooDeep => write!(f, "parentheses are nested more than {DEPTH_MAX} deep"),
         }
@@ -91,6 +94,9 @@ pub const DEPTH_MAX: u32 = 24;
 /// The maximum value of a threshold or a weight.
 pub const VOTES_MAX: u32 = 1_000;
 
+/// The characters that can enclose a name.
+const QUOTES: [char; 2] = ['"', '\''];
+
 /// A function that returns the node with a given name, or an error message.
 type NameResolver<'a> = &'a mut dyn FnMut(&str) -> Result<NodeId, String>;
 
@@ -100,7 +106,8 @@ impl QuorumSystem {
     /// also accepted.
     ///
     /// `names` resolves each name to a node. A name begins with a letter and may contain digits and
-    /// `- _ . : /`.
+    /// `- _ . : /`. It may also be an address such as `192.0.2.1` or `2001:db8::1`, or begin with any
+    /// text in quotes, which `names` then gets too.
     ///
     /// # Errors
     /// Returns the column and a description of the first error if the expression is invalid or
@@ -130,7 +137,10 @@ impl<'a> Parser<'a, '_> {
         let rest = self.text[self.offset..].trim_start();
         self.offset = self.text.len() - rest.len();
         let in_word = |c: char| is_letter(c) || c.is_ascii_digit() || "-_.:/".contains(c);
-        let word_len = rest.find(|c| !in_word(c)).unwrap_or(rest.len());
+        let quote = rest.chars().next().filter(|c| QUOTES.contains(c));
+        let quoted_len = quote.and_then(|quote| rest[1..].find(quote)).map_or(0, |len| len + 2);
+        let after = &rest[quoted_len..];
+        let word_len = quoted_len + after.find(|c| !in_word(c)).unwrap_or(after.len());
         let symbol_len = rest.chars().next().map_or(0, char::len_utf8);
         // A token is a whole word, or else a single character.
         &rest[..word_len.max(symbol_len)]
@@ -198,7 +208,7 @@ impl<'a> Parser<'a, '_> {
             return Ok(sum);
         }
         let word = self.peek();
-        if !word.starts_with(is_letter) {
+        if !is_name(word) {
             return Err(self.error(Problem::ExpectedNode(word.to_owned())));
         }
         let start = self.offset;
@@ -239,7 +249,7 @@ impl<'a> Parser<'a, '_> {
     /// Parses a number of votes if the next token starts with a digit.
     fn number(&mut self) -> Result<Option<u32>, ExpressionError> {
         let word = self.peek();
-        if !word.starts_with(|c: char| c.is_ascii_digit()) {
+        if !word.starts_with(|c: char| c.is_ascii_digit()) || is_name(word) {
             return Ok(None);
         }
         match word.parse() {
@@ -295,6 +305,13 @@ impl<'a> Parser<'a, '_> {
         self.depth -= 1;
         result
     }
+}
+
+/// Returns true if a token is a name. A word such as `2a` is none, because it may mean `2 a`.
+fn is_name(token: &str) -> bool {
+    let host = token.split(':').next().unwrap_or_default();
+    let is_address = host.matches('.').count() >= 2 || token.matches(':').count() >= 2;
+    token.starts_with(is_letter) || is_address || (token.len() > 2 && token.starts_with(QUOTES))
 }
 
 /// Returns true if the character can start a name: an ASCII letter, or any non-ASCII character

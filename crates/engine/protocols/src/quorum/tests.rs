@@ -72,7 +72,7 @@ fn errors_have_a_message_and_a_column() {
         ("4 of (a, b, c)", 3, "the threshold 4 exceeds the total number of votes, 3"),
         ("0 of (a)", 1, "a number of votes must be from 1 to 1000"),
         ("2 (a, b)", 3, "expected of, found ("),
-        ("1a", 1, "\"1a\" is not a node name: a name must begin with a letter"),
+        ("1a", 1, "\"1a\" is not a node name: put a name that begins with a digit in quotes"),
         ("é + ü*", 1, "there is no node é"),
     ] {
         let error = parse(text).expect_err(text);
