@@ -71,7 +71,8 @@ fn custom_latencies_are_applied_and_invalid_lines_are_reported() {
     assert_eq!(reader.type_param("heartbeat interval", "often"), "100 ms");
     reader.wait_for_text(".error", "it stays 100 ms");
     assert_eq!(reader.type_param("heartbeat interval", "1s"), "1 s");
-    assert_eq!(reader.type_param("timeout", "1"), "20 ms");
+    assert_eq!(reader.type_param("timeout", "3"), "3 s");
+    assert_eq!(reader.type_param("timeout", "1ms"), "20 ms");
     reader.wait_for_text(".error", "it was set to 20 ms");
     assert_eq!(reader.type_param("message loss", "-3%"), "0 %");
     assert_eq!(reader.type_param("99th percentile latency", "3 ms"), "3 ms");

@@ -3,7 +3,7 @@
 import { adjustParameter } from "./changes.js";
 import { assign, attribute, button, h, show, slide, text } from "./dom.js";
 import { Origin } from "./origin.js";
-import { hasButtons, isShown, writeRaw } from "./parameters.js";
+import { hasButtons, isShown, withUnit, writeRaw } from "./parameters.js";
 import { PictureControls } from "./picture-controls.js";
 import { SettingsList } from "./settings-list.js";
 import { endingAt, scaleOf, shareOf } from "./slider-scale.js";
@@ -158,7 +158,7 @@ export class Controls {
     for (const type of ["change", "pointerdown"]) range.addEventListener(type, () => (drag = {}));
     range.addEventListener("input", () => this.soon(row, chosen(), drag));
     range.addEventListener("dblclick", () => this.resetRow(row));
-    field.addEventListener("change", () => this.typed(row, field));
+    field.addEventListener("change", () => this.typed(row, withUnit({ ...spec, ...offered }, field.value, shown)));
     field.addEventListener("focus", () => field.select());
     row.range = range;
     row.share = () => shareOf(spec, raw());
@@ -233,7 +233,7 @@ export class Controls {
 
   seed(row) {
     const field = h("input", { type: "text", id: row.id, inputMode: "numeric", autocomplete: "off" });
-    field.addEventListener("change", () => this.typed(row, field));
+    field.addEventListener("change", () => this.typed(row, field.value));
     const dice = button(
       tr("Choose a random seed"),
       () => this.set(row, String(Math.floor(Math.random() * 1e4))),
@@ -245,10 +245,7 @@ export class Controls {
   }
 
   /** Sets what was typed. */
-  typed(row, field) {
-    // A link writes a factor as a percentage, so a typed number needs the sign that the field shows.
-    const isFactor = row.spec.factor && /\d$/.test(field.value.trim());
-    const value = isFactor ? `${field.value.trim()}×` : field.value;
+  typed(row, value) {
     this.free(() => this.set(row, value));
   }
 
