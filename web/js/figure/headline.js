@@ -61,7 +61,7 @@ export class HeadlineBox {
     text(this.symbol, SYMBOLS[tone]);
     text(this.title, plain ?? title);
     text(this.term, plain ? title : (term ?? ""));
-    for (const el of [this.sentence, this.summary]) text(el, sentence);
+    text(this.sentence, sentence);
     this.offerReason(this.#hasReason);
   }
 

@@ -1,6 +1,6 @@
 // Brings everything around the picture up to date with the playhead.
 
-import { attribute } from "./dom.js";
+import { attribute, text } from "./dom.js";
 import { sentences } from "../sentences.js";
 
 /** @import { Report } from "../../types/page.d.ts" */
@@ -56,6 +56,15 @@ export class Results {
     controls.free(() => attribute(guide.caption.words, "data-aside", joinsCaption ? network : ""));
   }
 
+  /** A page hides the result's sentence if the caption tells the result. An embedded figure shows that caption in its place. */
+  #showSummary() {
+    const { guide, page, panel, playing } = this.#figure;
+    const { summary } = panel.headline;
+    const isTold = summary.classList.toggle("told", guide.tellsResult);
+    const repeatsCaption = isTold && !page && !playing && !guide.guiding;
+    text(summary, repeatsCaption ? guide.caption.words.textContent : this.#report.headline.sentence);
+  }
+
   /** @param {number} time the time of the current frame, in milliseconds */
   update(time) {
     const figure = this.#figure;
@@ -81,7 +90,7 @@ export class Results {
     stage.showActs();
     voice.hear();
     figure.narrator.update(time);
-    panel.headline.summary.classList.toggle("told", figure.guide.tellsResult);
+    this.#showSummary();
     if (!figure.playing) panel.headline.offerReason(Boolean(figure.call("reason")));
     if (!figure.playing) notes?.showAlternative();
     figure.notify("report");
