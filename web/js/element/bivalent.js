@@ -26,7 +26,7 @@ import { answerKey, hasStory, hasStrayStep, stepSources } from "./story-source.j
 import { unwatchSurroundings, watchSurroundings } from "./surroundings.js";
 import { offerToWords, watchWords } from "./words.js";
 import { guardSliders } from "../figure/drags.js";
-import { offerDarkImages } from "../site/images.js";
+import { loadImagesForPrint, offerDarkImages } from "../site/images.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 /** @import { BivalentMethods } from "../../types/element.d.ts" */
@@ -109,6 +109,7 @@ class BivalentFigure extends HTMLElement {
     this.#connected = true;
     offerToWords(this);
     [this, this.#shadow].forEach(offerDarkImages);
+    loadImagesForPrint(this);
     watchSurroundings(this, this.#sensor, (settled) => followSurroundings(this, this.#root, this.#sensor, settled));
     this.#children.observe(this, { childList: true, subtree: true, characterData: true, attributes: true });
     applyTheme(this, this.#root, this.#sensor);

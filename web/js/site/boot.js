@@ -31,7 +31,7 @@ if (!isFile) {
 }
 whenParsed(dropCanonicalAddress);
 addEventListener("hashchange", dropCanonicalAddress);
-loadImagesForPrint();
+loadImagesForPrint(document);
 offerDarkImages(document);
 if (isSupportedBrowser()) {
   addEventListener("error", reportFailure, true);

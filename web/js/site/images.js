@@ -5,10 +5,16 @@ const isWebKit = () => navigator.vendor.startsWith("Apple");
 /** The time after a page has loaded for which its figures have the network to themselves, in milliseconds. */
 const IDLE_DELAY = 1000;
 
-/** Loads the lazy images once the page is idle. Other engines fetch them for print, but WebKit would print them blank. */
-export function loadImagesForPrint() {
-  const load = () => document.querySelectorAll("img[loading=lazy]").forEach((image) => image.setAttribute("loading", "eager"));
-  if (isWebKit()) addEventListener("load", () => setTimeout(load, IDLE_DELAY));
+/**
+ * Loads lazy images once the page is idle. Other engines fetch them for print, but WebKit would print them blank.
+ * @param {Document | Element} root the container of the images
+ */
+export function loadImagesForPrint(root) {
+  if (!isWebKit()) return;
+  const load = () => root.querySelectorAll("img[loading=lazy]").forEach((image) => image.setAttribute("loading", "eager"));
+  const loadSoon = () => setTimeout(load, IDLE_DELAY);
+  if (document.readyState === "complete") loadSoon();
+  else addEventListener("load", loadSoon);
 }
 
 /**
