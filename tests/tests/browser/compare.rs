@@ -125,3 +125,20 @@ fn a_link_inside_a_redirect_is_compared() {
     reader.open(&format!("{}compare/?a=cap&b=https://example.com/url%3Fq={inner}", site::url()));
     reader.wait_for_text(".differs", "consistent (CP)");
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_links_of_the_editor_and_of_an_answer_about_a_database_show_their_runs() {
+    let reader = Reader::without_motion("cap/");
+    let open = |a: &str, b: &str| {
+        let [a, b] = [a, b].map(|it| it.replace('#', "%23").replace('&', "%26"));
+        reader.open(&format!("{site}compare/?a={site}{a}&b={site}{b}", site = site::url()));
+    };
+    open("write/#example=clock-skew", "write/#example=clock-skew");
+    reader.wait_for_text(".parting", "Both runs have the same events");
+    open("databases/?db=mongodb", "databases/?db=mongodb&w=1");
+    reader.wait_for_text(".parting", "The runs have different events");
+    open("write/", "databases/?db=nothing");
+    reader.wait_for_text("#link-problem", "The link has no valid scenario");
+    assert_eq!(reader.count("#link-problem, bivalent-figure"), 1);
+}

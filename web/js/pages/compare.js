@@ -2,8 +2,9 @@
 
 import "../element/bivalent.js";
 import { Pair } from "../element/pair.js";
-import { later, replaceAddress, themeButton } from "../figure/shell.js";
+import { h, later, replaceAddress, themeButton } from "../figure/shell.js";
 import { unwrapped } from "./appended.js";
+import { Link } from "../link.js";
 
 const asked = new URLSearchParams(location.search);
 /** @type {NodeListOf<HTMLInputElement>} */
@@ -21,11 +22,27 @@ later("glossary")
   .then(({ offer }) => offer())
   .catch(() => {});
 inputs.forEach((input, at) => (input.value = links[at]));
-if (links.every(Boolean)) showPair();
+if (links.every(Boolean)) Promise.all(links.map(runOf)).then(showPair, showProblem);
 
-/** Shows both runs. The example's pictures make its point, so its differences are computed only on request. */
-function showPair() {
-  const pair = new Pair(links, {}, { isDeferred: isExample });
+/** @param {string} text a link to a run, or the address of a page that shows a run, which is returned */
+async function runOf(text) {
+  const link = new Link(text);
+  if (!["write", "databases"].includes(link.diagram)) return text;
+  const { picturedRun } = await import("./pictured-run.js");
+  return picturedRun(link, JSON.parse(form.dataset.content ?? ""));
+}
+
+/** @param {Error} error */
+function showProblem({ message }) {
+  form.before(h("p.failed", { id: "link-problem", role: "alert" }, message));
+}
+
+/**
+ * Shows both runs. The example's pictures make its point, so its differences are computed only on request.
+ * @param {string[]} runs
+ */
+function showPair(runs) {
+  const pair = new Pair(runs, {}, { isDeferred: isExample });
   pair.marks.checked = false;
   pair.fold(true);
   if (!isExample) pair.folded?.setAttribute("open", "");

@@ -28,7 +28,7 @@ export async function fragmentOf({ text, run }) {
 /**
  * Reads the scenario that a fragment holds or names.
  * @param {string} hash
- * @param {{ id: string, script: string }[]} examples
+ * @param {{ id: string, script: string, run?: string }[]} examples
  * @param {(text: string) => Promise<string>} migrate converts a text that an earlier release has stored
  * @returns {Promise<LinkedScenario | null>} null if the fragment is not about a scenario
  * @throws {Error} if the link is damaged
@@ -40,7 +40,7 @@ export async function scenarioIn(hash, examples, migrate) {
   if (key === "example") {
     const example = examples.find(({ id }) => id === data);
     if (!example) throw new Error(tr("The link names an example that does not exist."));
-    return { text: example.script };
+    return { text: example.script, run: example.run };
   }
   const { v, text, run } = parsed((await decompressed(data, BYTES_MAX).catch(() => null)) ?? "") ?? {};
   if (v > VERSION) throw new Error(tr("The link was made with a newer version of Bivalent."));

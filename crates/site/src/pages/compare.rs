@@ -1,8 +1,9 @@
 //! The page that compares two runs.
 
-use super::{Page, Site};
+use super::{Page, Site, products};
 use anyhow::Result;
 use minijinja::context;
+use serde_json::json;
 
 /// The page's address, title and description.
 pub const PAGE: Page<'_> = Page {
@@ -20,5 +21,16 @@ const MOMENT: &str = "t=1.5";
 /// Renders the page. Its example is that of the page `cap/`, in both modes.
 pub fn render(site: &Site<'_>) -> Result<String> {
     let [a, b] = ["cp", "ap"].map(|mode| format!("cap?mode={mode}&{MOMENT}"));
-    site.render(&PAGE, context! { a, b })
+    // These data let the page read the links of `write/` and `databases/`.
+    let examples = content::scenarios::all().map(|it| {
+        let run = scenario::compile(it.text, catalogue::ENTRIES).ok().map(|it| it.link);
+        json!({ "id": it.id, "script": "", "run": run })
+    });
+    let content = json!({
+        "examples": Vec::from_iter(examples),
+        "diagram": catalogue::pacelc::ENTRY.id,
+        "opening": products::OPENING,
+        "questions": Vec::from_iter(products::questions().map(|it| it.id())),
+    });
+    site.render(&PAGE, context! { a, b, content => content.to_string() })
 }

@@ -23,7 +23,7 @@ pub const PAGE: Page<'_> = Page {
 pub const DATA_FILE: &str = "databases.json";
 
 /// The product that the page opens on.
-const OPENING: &str = "mongodb";
+pub const OPENING: &str = "mongodb";
 
 /// Returns the contents of [`DATA_FILE`].
 pub fn data() -> Result<String> {
@@ -45,6 +45,11 @@ fn link(product: &Product) -> Value {
     context! { name => &product.name, address => address(product) }
 }
 
+/// Returns the page's questions, in order.
+pub fn questions() -> impl Iterator<Item = Question> {
+    Question::ANOMALIES.into_iter().chain([Question::CutOff, Question::Latency])
+}
+
 /// Renders the page. Readers without scripts get the answers for each product's defaults, unless
 /// `images` excludes the runs of the products' diagram.
 pub fn render(site: &Site<'_>, images: Selection<'_>) -> Result<String> {
@@ -52,12 +57,11 @@ pub fn render(site: &Site<'_>, images: Selection<'_>) -> Result<String> {
     let has_runs = images.includes(diagram);
     let products: Result<Value> =
         catalogue().products.iter().map(|it| product(it, has_runs)).collect();
-    let questions = Question::ANOMALIES.into_iter().chain([Question::CutOff, Question::Latency]);
     let question =
         |it: Question| context! { id => it.id(), text => database_answers::question_text(it) };
     let content = context! {
         products => products?,
-        questions => list(questions, question),
+        questions => list(questions(), question),
         opening => OPENING,
         data_file => site.in_language(DATA_FILE),
         diagram,
