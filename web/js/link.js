@@ -6,6 +6,29 @@
 /** The punctuation and spaces that may follow a link, also as a browser encodes them. An ampersand after them protects them. */
 export const ENDING = /(?:[.,;:!*_~'">`…”’。]|%(?:20|22|27|3E|60|0A|C2%A0|E2%80%(?:A6|9D|99)|E3%80%82))$/;
 
+/** The keys that begin with the name of an HTML entity: the entity's character, its name, and the rest of the key. */
+const ENTITY_KEYS = [
+  ["¬", "not", "es"],
+  ["¶", "para", "ms"],
+  ["×", "times", "tamp_bound"],
+  ["∂", "part", ""],
+  ["φ", "phi", ""],
+  ["ρ", "rho", ""],
+];
+
+/**
+ * Restores the keys whose beginning a program has read as an entity, as in `¬es=` for `&notes=`.
+ * crates/base/params/src/link/entities.rs applies the same rule.
+ * @param {string} query
+ */
+export const withoutEntities = (query) =>
+  ENTITY_KEYS.reduce((text, [character, name, rest]) => {
+    const encoded = encodeURI(character);
+    const damaged = new RegExp(`(?:${character}|${encoded}|${encoded.toLowerCase()}|&${name};)${rest}=`, "g");
+    // A name, a note or a vector may contain a formula such as `ρ=1`.
+    return text.replace(damaged, (match, at) => (!rest && /[:(][^&]*$/.test(text.slice(0, at)) ? match : `&${name}${rest}=`));
+  }, query);
+
 /**
  * Decodes a part of a query as browsers do, so that an invalid escape is no error.
  * @param {string} text
@@ -40,7 +63,7 @@ export class Link {
   constructor(text) {
     const [, path = "", query = "", fragment = ""] = /^([^?#]*)\??([^#]*)(.*)/s.exec(String(text)) ?? [];
     this.#path = path;
-    this.#query = query;
+    this.#query = withoutEntities(query);
     this.#fragment = fragment;
   }
 

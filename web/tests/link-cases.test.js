@@ -29,6 +29,15 @@ test("an address is restored without its diagram", () => {
   assertRestored("?v=1&z%23z=abc", "?v=1&z#z=abc");
 });
 
+test("a key that was read as an HTML entity is restored", () => {
+  for (const [received, sent] of cases.entities) {
+    assertRestored(received, sent);
+    assert.equal(String(new Link(received)), sent);
+  }
+  for (const address of cases.intact) assert.equal(String(new Link(address)), address);
+  assertRestored("?embed¶ms=r,w#sweep?seeds=4∂=none", "?embed&params=r,w#sweep?seeds=4&part=none");
+});
+
 test("the link inside a redirect is found", () => {
   for (const [received, sent] of cases.redirects) assert.equal(unwrapped(received), sent);
 });

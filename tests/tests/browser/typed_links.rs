@@ -169,4 +169,6 @@ fn a_link_of_a_later_release_is_refused_with_a_message() {
     reader.open(&format!("{}cap/?v=3&mode=cp", suite::site::url()));
     reader.wait_for_text(".failed", "needs a newer release of Bivalent. You can");
     assert!(reader.address().ends_with("?v=3&mode=cp"), "{}", reader.address());
+    reader.open(&format!("{}cap/?v&mode=cp", suite::site::url()));
+    reader.wait_for_text(".failed", "an empty or unknown version");
 }

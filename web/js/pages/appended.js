@@ -2,7 +2,7 @@
 // crates/base/params/src/link/appended.rs applies the same rules, and tests/links.json has the cases that both must pass.
 // The module repairs the values of parameters, because only the diagram can tell whether they are damaged.
 
-import { decoded, ENDING, keyIn, Link } from "../link.js";
+import { decoded, ENDING, keyIn, Link, withoutEntities } from "../link.js";
 
 const TRACKING =
   /[?&](?:amp;)*(?:(?:utm_|mtm_|pk_|gad_|hsa_|__hs)[^=&]*|(?:fb|g|d|tw|tt|y)clid|[gw]braid|msclkid|igshid|igsh|srsltid|mc_[ce]id|mkt_tok|_ga|_gl|_hsenc|_hsmi|_kx|ck_subscriber_id|li_fat_id|ref|ref_src|ref_url|source|spm|trk)=[^&]*/g;
@@ -27,9 +27,10 @@ export function restored({ search, hash }) {
   let query = withoutAppended(search);
   // The whole query may have been encoded again, with its separators.
   if (!query.includes("=") && query.includes("%3D")) query = query.replace(/%(?:3D|26|2B|25)/g, decodeURIComponent);
+  query = withoutEntities(query);
   const pairs = query.slice(1).split("&");
   const at = hash ? -1 : pairs.findIndex(hasEncodedFragment);
-  if (at < 0) return query + withoutAppended(hash);
+  if (at < 0) return query + withoutEntities(withoutAppended(hash));
   pairs[at] = pairs[at].replace("%23", "#");
   return `?${pairs.join("&")}`;
 }

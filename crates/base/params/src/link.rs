@@ -3,11 +3,12 @@
 //! The path names the diagram. The [`RESERVED`] keys have their own fields in [`Link`]: `v` is the
 //! format's version, `t` the time to show and `fp` a hash of the run. Any other key is a parameter,
 //! which stays unparsed here. Parsing first removes a redirect around the link and text that chat
-//! programs append, expands the compressed part, and applies the length limit.
+//! programs append, restores damaged keys, expands the compressed part, and applies the length limit.
 
 mod appended;
 mod compression;
 mod detail;
+mod entities;
 mod fingerprint;
 mod repair;
 mod scenario_text;
@@ -421,7 +422,7 @@ fn path_and_query(text: &str, warnings: &mut Vec<Warning>) -> (String, String) {
     let (text, fragment) = text.split_once('#').unwrap_or((&text, ""));
     let (path, query) = split(text);
     let (query, fragment) = appended::restored(query, fragment);
-    (path.to_owned(), compression::expanded(&query, &fragment, warnings))
+    (path.to_owned(), compression::expanded(&entities::restored(&query), &fragment, warnings))
 }
 
 /// Splits a link into path and query. If `=` occurs before any `/` or `?`, the whole text is the

@@ -2,7 +2,6 @@
 
 use super::{Link, key_in, path_and_query, split, warning};
 use crate::Warning;
-use crate::text::quote;
 use i18n::tr;
 
 /// The version of a link, which decides the meaning of the keys that it leaves out.
@@ -17,22 +16,20 @@ pub enum Version {
     Second,
     /// The version of a later release, which this release cannot replay.
     Newer(u32),
+    /// An empty or unreadable value. Each version has other defaults, so no run can be guessed.
+    Unknown,
 }
 
 impl Version {
-    /// Reads the value of `v`. A value that is no version counts as 1, as it did in earlier releases.
+    /// Reads the value of `v`. The warning is the reason why the link is refused.
     pub(super) fn parse(value: &str) -> (Self, Option<Warning>) {
-        match value.trim().parse() {
-            Ok(1) => (Self::First, None),
-            Ok(2) => (Self::Second, None),
-            Ok(number @ 3..) => (Self::Newer(number), Some(warning("v", refusal(number)))),
-            _ => {
-                let text = quote(value);
-                let message =
-                    tr!("The link has the unknown version {text}; it was read as version 1.");
-                (Self::First, Some(warning("v", message)))
-            }
-        }
+        let version = match value.trim().parse() {
+            Ok(1) => Self::First,
+            Ok(2) => Self::Second,
+            Ok(number @ 3..) => Self::Newer(number),
+            _ => Self::Unknown,
+        };
+        (version, version.refusal().map(|message| warning("v", message)))
     }
 
     /// Returns the value of `v`.
@@ -42,12 +39,21 @@ impl Version {
             Self::First => Some(1),
             Self::Second => Some(2),
             Self::Newer(number) => Some(number),
+            Self::Unknown => Some(0),
         }
     }
-}
 
-fn refusal(number: u32) -> String {
-    tr!("The link has version {number}, so it needs a newer release of Bivalent.")
+    fn refusal(self) -> Option<String> {
+        match self {
+            Self::Typed | Self::First | Self::Second => None,
+            Self::Newer(number) => {
+                Some(tr!("The link has version {number}, so it needs a newer release of Bivalent."))
+            }
+            Self::Unknown => Some(
+                tr!("The link has an empty or unknown version. A permalink has v=1 or v=2.").into(),
+            ),
+        }
+    }
 }
 
 impl Link {
@@ -95,8 +101,8 @@ impl Link {
     /// Checks that this release can replay the link.
     ///
     /// # Errors
-    /// Returns the message for a link of a later release.
+    /// Returns the message for a link of a later release, or of an unknown version.
     pub fn check_version(&self) -> Result<(), String> {
-        if let Version::Newer(number) = self.version { Err(refusal(number)) } else { Ok(()) }
+        self.version.refusal().map_or(Ok(()), Err)
     }
 }

@@ -147,10 +147,11 @@ fn play_is_a_switch() {
 
 #[test]
 fn link_errors_produce_warnings() {
-    let (link, _) = Link::parse("?v=two&n=5");
-    assert_eq!(link.pairs.len(), 1, "it goes on");
-    let version = "The link has the unknown version \"two\"; it was read as version 1.";
-    assert_eq!(warnings_of("?v=two&n=5"), [("v".to_string(), version.to_string())]);
+    let refusal = "The link has an empty or unknown version. A permalink has v=1 or v=2.";
+    for link in ["?v=two&n=5", "?v&n=5", "?v=&n=5", "?v=0", "?v=1.5", "?v=-1", "?v=99999999999"] {
+        assert_eq!(warnings_of(link), [("v".to_string(), refusal.to_string())], "{link}");
+        assert_eq!(Link::parse(link).0.check_version(), Err(refusal.to_owned()), "{link}");
+    }
 
     let twice = "The link sets ev more than once; the last value is used.";
     assert_eq!(warnings_of("?ev=a&ev=b"), [("ev".to_string(), twice.to_string())]);

@@ -63,6 +63,42 @@ fn an_address_is_restored_without_its_diagram() {
     assert_restored(&format!("?v=1&z%23z={data}）"), "?v=1&n=7");
 }
 
+/// The entities that HTML decodes without a semicolon, even at the beginning of a word.
+const LEGACY_ENTITIES: &str = "\
+    aacute acirc acute aelig agrave amp aring atilde auml brvbar ccedil cedil cent copy curren \
+    deg divide eacute ecirc egrave eth euml frac12 frac14 frac34 gt iacute icirc iexcl igrave \
+    iquest iuml laquo lt macr micro middot nbsp not ntilde oacute ocirc ograve ordf ordm oslash \
+    otilde ouml para plusmn pound quot raquo reg sect shy sup1 sup2 sup3 szlig thorn times \
+    uacute ucirc ugrave uml uuml yacute yen yuml";
+
+/// The other entities of HTML 4, which lenient parsers decode before an equals sign.
+const OTHER_ENTITIES: &str = "\
+    alefsym alpha and ang asymp bdquo beta bull cap chi circ clubs cong crarr cup dagger darr \
+    delta diams empty emsp ensp epsilon equiv eta euro exist fnof forall frasl gamma ge harr \
+    hearts hellip image infin int iota isin kappa lambda lang larr lceil ldquo le lfloor lowast \
+    loz lrm lsaquo lsquo mdash minus mu nabla ndash ne ni notin nsub nu oelig oline omega \
+    omicron oplus or otimes part permil perp phi pi piv prime prod prop psi radic rang rarr \
+    rceil rdquo real rfloor rho rlm rsaquo rsquo sbquo scaron sdot sigma sigmaf sim spades sub \
+    sube sum sup supe tau there4 theta thetasym thinsp tilde trade uarr upsih upsilon weierp xi \
+    zeta zwj zwnj";
+
+#[test]
+fn every_key_that_begins_like_an_html_entity_is_restored() {
+    let cases: Vec<[String; 2]> = cases("entities");
+    for [received, sent] in &cases {
+        assert_restored(received, sent);
+    }
+    let of_entry = |entry: &&figure::Entry| {
+        entry.specs.iter().map(|it| it.id).chain(entry.texts.iter().map(|it| it.id))
+    };
+    for key in catalogue::ENTRIES.iter().flat_map(of_entry).chain(params::common_keys()) {
+        let is_exposed = LEGACY_ENTITIES.split(' ').any(|name| key.starts_with(name))
+            || OTHER_ENTITIES.split(' ').any(|name| key.split('-').next() == Some(name));
+        let has_case = cases.iter().any(|[_, sent]| sent.contains(&format!("&{key}=")));
+        assert!(!is_exposed || has_case, "add {key} to the keys that are restored");
+    }
+}
+
 #[test]
 fn a_redirect_opens_the_link_inside_it() {
     for [received, sent] in cases::<Vec<[String; 2]>>("redirects") {
