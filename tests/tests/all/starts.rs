@@ -251,6 +251,50 @@ fn only_typed_keys_give_warnings() {
 }
 
 #[test]
+fn a_key_that_schedules_a_fault_replaces_the_faults_of_its_kind_in_the_example() {
+    let script = |link: &str| open(link).link(false).ev;
+    assert_eq!(script("cap?part=none"), "ic1-1@0.95,ic2-0@1.25");
+    assert!(!script("cap?part=none&lat=500ms&n=5").contains(['p', 'h']));
+    assert!(!script("cap?part=middle").contains(['p', 'h']));
+    assert!(!script("evidence?example=paused&pause=0").contains(['z', 'a']));
+    assert_eq!(script("flp-triangle?example=crash&crashes=0"), "");
+    assert_eq!(script("guardian?guard=vote&part=none"), "xB@0.8,xC@0.97,rB@0.98,rC@1.1");
+    for (link, unchanged) in [
+        ("cap?part=nowhere", "cap"),
+        ("cap?v=2&example=three-replicas&part=none", "cap"),
+        ("guardian?guard=vote&crash=0", "guardian?guard=vote"),
+    ] {
+        assert_eq!(script(link), script(unchanged), "{link}");
+    }
+    assert_eq!(script("cap?example=three-replicas&part=none&ev=pA@1"), "pA@1");
+}
+
+#[test]
+fn no_example_keeps_a_partition_under_part_none() {
+    for entry in selected() {
+        for example in entry.examples.iter().filter(|it| it.run().has_own_script()) {
+            let link = format!("{}?example={}&part=none", entry.id, example.id);
+            let figure = open(&link);
+            let spec = entry.specs.iter().find(|it| it.id == "part");
+            if spec.is_some_and(|it| it.applies(|id| figure.param_value(id))) {
+                let ev = figure.link(false).ev;
+                assert!(ev.split(',').all(|code| !code.starts_with(['p', 'k', 'o'])), "{link}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_key_whose_job_the_script_does_is_refused() {
+    assert_eq!(warnings("cap?rate=50&reads=10%&at=2s&for=1s"), ["rate", "reads", "at", "for"]);
+    assert_eq!(warnings("guardian?guard=vote&down=1s"), ["down"]);
+    assert_eq!(warnings("hol?burst=3&seed=1"), ["burst"]);
+    for query in ["pace=rate&rate=50", "part=leader&for=1s", "example=none&rate=5", "down=1s"] {
+        assert_eq!(warnings(&format!("cap?{query}")), [""; 0], "{query}");
+    }
+}
+
+#[test]
 fn a_link_of_a_later_release_is_refused() {
     let (link, warnings) = Link::parse("cap?v=3&mode=cp");
     assert_eq!(link.check_version(), Err(warnings[0].message.clone()));

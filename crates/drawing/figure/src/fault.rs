@@ -137,6 +137,18 @@ impl FaultKind {
         self == other || (self, other) == (Self::Partition, Self::NetworkFault)
     }
 
+    /// Returns true if a setting of this kind injects faults like one that a script has.
+    pub(crate) fn injects(self, scripted: Self) -> bool {
+        match self {
+            Self::Partition | Self::NetworkFault => scripted.blocks_links(),
+            Self::ScheduledCrashes | Self::RandomCrashes => {
+                matches!(scripted, Self::Crash(_) | Self::DiskLoss(_))
+            }
+            Self::Loss => scripted.is_drop(),
+            _ => self == scripted,
+        }
+    }
+
     /// Returns the one fault that two simultaneous faults form, if they do.
     fn joined(self, other: Self) -> Option<Self> {
         if self == other {

@@ -3,13 +3,16 @@
 //! A typed link starts from an example, and its keys are one change by a reader at that example's
 //! moment. A permalink's keys replace those of its example. The keys for the display apply last.
 
+mod example_script;
+
+use self::example_script::ExampleScript;
 use super::adjust::ChangeSource;
 use super::any_params::Params;
 use super::{Figure, migration, settings};
 use crate::{Entry, Example, MAIN_VIEW, NO_EXAMPLE};
 use i18n::tr;
 use machine::Time;
-use params::{Link, Version, Warning};
+use params::{InvalidValue, Link, Version, Warning};
 
 /// The outcome of resolving a figure's link.
 #[derive(Default)]
@@ -127,7 +130,8 @@ impl Figure {
             let params = with_typed_values(&Self::params_after_control(&params, changes), changes);
             Self::with_run(entry, params, &link.ev, events, &mut warnings)
         } else {
-            Self::with_run(entry, params, &run.ev, events, &mut warnings)
+            let ev = inherited_script(entry, &params, &run.ev, changes, &mut warnings);
+            Self::with_run(entry, params, &ev, events, &mut warnings)
         };
         if let Some(example) = example {
             figure.start.inherited = inherited_keys(entry, link);
@@ -217,6 +221,29 @@ fn with_typed_values(params: &Params, pairs: &[(String, String)]) -> Params {
         params.normalize();
     }
     params
+}
+
+/// Returns the part of an example's script `ev` that a typed link's `pairs` leave, and warns about the
+/// keys that the script overrides.
+fn inherited_script(
+    entry: &Entry,
+    opened: &Params,
+    ev: &str,
+    pairs: &[(String, String)],
+    warnings: &mut Vec<Warning>,
+) -> String {
+    if pairs.is_empty() || ev.is_empty() {
+        return ev.to_owned();
+    }
+    let valid_spec = |(key, text): &(String, String)| {
+        let spec = &entry.specs[params::find(entry.specs, key).ok()?];
+        (spec.parse_strict(text) != Err(InvalidValue::Malformed)).then_some(spec)
+    };
+    let params = &with_typed_values(&Figure::params_after_control(opened, pairs), pairs);
+    let typed = pairs.iter().filter_map(valid_spec).collect();
+    let script = ExampleScript { entry, params, ev, typed };
+    warnings.extend(script.warnings());
+    script.remaining(opened).unwrap_or_else(|| ev.to_owned())
 }
 
 /// Returns the warnings about the keys with which a typed link changes its example's `params`.
