@@ -46,7 +46,6 @@ function openTab({ linked, limit, tabKey, session = new FakeStorage() } = {}) {
 
 beforeEach(() => {
   define("localStorage", new FakeStorage());
-  define("navigator", { vendor: "" });
 });
 
 test("a reload keeps the draft and every replaced draft, but neither each edit nor an example", () => {
@@ -173,17 +172,19 @@ test("leaving the page needs a confirmation only while work is unsaved", () => {
   assert.ok(mayLeave());
 });
 
-test("only Safari is asked for persistent storage, once, and only for the reader's own work", () => {
-  for (const [vendor, expected] of Object.entries({ "Apple Computer, Inc.": 1, "Google Inc.": 0, "": 0 })) {
-    localStorage.clear();
-    const persist = mock.fn(async () => false);
-    define("navigator", { vendor, storage: { persist } });
-    const tab = openTab();
-    tab.keeper.replace(EXAMPLE);
-    assert.equal(persist.mock.callCount(), 0);
-    for (const text of ["a", "ab"]) tab.type(text);
-    assert.equal(persist.mock.callCount(), expected, vendor);
-  }
+test("work that the storage has refused survives a reload without a confirmation", async () => {
+  const { window, session } = openTab();
+  const options = { hasWork: () => true };
+  localStorage.quota = 0;
+  const store = draftStore("refused", options);
+  store.save("replaced", null);
+  store.save("latest", null);
+  define("document", { hidden: true });
+  window.dispatchEvent(new Event("visibilitychange"));
+  // Another address gives the module a new list of stores, as a reload does.
+  const reloaded = (await import(`${"../js/drafts/store.js"}?reloaded`)).draftStore("refused", options);
+  assert.deepEqual([reloaded.present, reloaded.earlier.map(({ script }) => script)], ["latest", ["replaced"]]);
+  assert.deepEqual([reloaded.hasUnsaved, session.size], [true, 0]);
 });
 
 /** Stores drafts under a former key, and returns a store that has adopted them. */

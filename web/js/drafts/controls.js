@@ -85,8 +85,14 @@ function showStatus(status, keeper, labels, canDelete) {
   if (isRefused) text(status, sentences(labels.unsaved(), ...remedy));
   else if (source === "link") text(status, labels.linked?.() ?? "");
   else if (source === "tab") text(status, tr("The draft was changed in another tab, and this tab now shows that version."));
-  else text(status, store.isOwn(keeper.text) ? tr("Saved in this browser") : "");
+  else text(status, store.isOwn(keeper.text) ? savedStatus() : "");
 }
+
+/** Apple's browser engine deletes the data of an idle site, and a page cannot prevent that. */
+const savedStatus = () =>
+  navigator.vendor?.startsWith("Apple")
+    ? tr("Saved in this browser, which may delete it after seven days without a visit. Copy a link to keep it.")
+    : tr("Saved in this browser");
 
 /**
  * Makes a list work like a menu, which acts only on a deliberate choice and then shows its heading again.
@@ -102,11 +108,12 @@ function onChoice(list, choose) {
   };
   list.addEventListener("keydown", (event) => {
     if (!SELECTING_KEY.test(event.key) || event.altKey || event.ctrlKey || event.metaKey) return;
-    if (list.showPicker) {
-      event.preventDefault();
+    try {
       list.showPicker();
-    } else {
-      // Safari opens the list by itself. WebKit on Linux selects an entry at once, which must not replace the draft.
+      event.preventDefault();
+    } catch {
+      // Safari lacks the method, and a frame of another origin may not use it. The key then either opens the list, or
+      // selects an entry at once, which must not replace the draft.
       isSelectingKey = true;
       setTimeout(() => (isSelectingKey = false));
     }

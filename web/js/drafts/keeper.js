@@ -31,7 +31,6 @@ export class DraftKeeper extends EventTarget {
   #tabKey;
   #show;
   #isShowing = false;
-  #hasAskedToPersist = false;
 
   /** @param {KeeperOptions} options */
   constructor({ show, tabKey, signal }) {
@@ -148,10 +147,11 @@ export class DraftKeeper extends EventTarget {
   /** @param {string} text @param {Source} source */
   #set(text, source) {
     [this.text, this.source] = [text, source];
-    if (!this.#hasAskedToPersist && this.store.isOwn(this.store.present)) {
-      this.#hasAskedToPersist = true;
-      askToPersist();
-    }
+    this.announce();
+  }
+
+  /** Makes the controls show the drafts and the starting points again. */
+  announce() {
     this.dispatchEvent(new Event("change"));
   }
 }
@@ -163,9 +163,4 @@ function setInSession(key, text) {
     session.removeItem(key);
     session.setItem(key, text);
   });
-}
-
-/** Only Apple's browser engine deletes an idle site's data. It decides without a prompt, whereas Firefox would show one. */
-function askToPersist() {
-  if (navigator.vendor?.startsWith("Apple")) navigator.storage?.persist?.().catch(() => {});
 }

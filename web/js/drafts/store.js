@@ -3,6 +3,7 @@
 // A draft is a text. All tabs share the storage. If it is full or blocked, this tab keeps the drafts in memory.
 // A stored draft is never overwritten before its copy is stored.
 
+import { inSession } from "./session.js";
 import { stored } from "../figure/dom.js";
 
 /** @typedef {{ script: string, time: number }} EarlierDraft `script` is the draft, and `time` is the time of its replacement. */
@@ -116,6 +117,17 @@ export class DraftStore {
     for (const it of [key, old.#earlierKey]) stored.set(it, null);
   }
 
+  /** The drafts that the browser did not store. */
+  get refused() {
+    return { present: this.#unsaved, earlier: this.#unsavedEarlier };
+  }
+
+  /** @param {DraftStore["refused"]} refused the drafts that an earlier page of this tab could not store */
+  recover({ present, earlier }) {
+    for (const { script, time } of earlier.toReversed()) this.keep(script, time);
+    if (present != null) this.save(present, null);
+  }
+
   /** Deletes the earlier drafts, which may make room for the present one. */
   deleteEarlier() {
     stored.set(this.#earlierKey, null);
@@ -148,7 +160,8 @@ export class DraftStore {
 const stores = new Map();
 
 /**
- * Returns the page's store for a key. The browser asks the reader before it leaves a page that has unsaved work.
+ * Returns the page's store for a key. The browser asks the reader before it leaves a page that has unsaved work. Safari on
+ * iOS never asks, so that work also waits in the tab's session storage while the page is hidden or gone.
  * @param {string} key
  * @param {StoreOptions} options
  */
@@ -158,5 +171,17 @@ export function draftStore(key, options) {
   const store = new DraftStore(key, options);
   stores.set(key, store);
   addEventListener("beforeunload", (event) => store.hasUnsaved && event.preventDefault());
+  const sessionKey = `unsaved-${key}`;
+  inSession((session) => {
+    const refused = session.getItem(sessionKey);
+    session.removeItem(sessionKey);
+    if (refused) store.recover(JSON.parse(refused));
+  });
+  addEventListener("visibilitychange", () =>
+    inSession((session) => {
+      session.removeItem(sessionKey);
+      if (document.hidden && store.hasUnsaved) session.setItem(sessionKey, JSON.stringify(store.refused));
+    }),
+  );
   return store;
 }

@@ -4,7 +4,7 @@ import { h, icon, list, show, text } from "../figure/shell.js";
 import { allEntries } from "./challenges.js";
 import { nodeName, part } from "./parts.js";
 import { draftsOf } from "./script-pane.js";
-import { wasWon } from "./wins.js";
+import { winningScript } from "./wins.js";
 import { tr } from "../i18n.js";
 
 /** @import { ChallengeText } from "../../types/page.d.ts" */
@@ -26,7 +26,7 @@ export function showTabs(entry, choose) {
       tab.setAttribute("role", "tab");
       tab.setAttribute("aria-selected", String(it === entry));
       const drafts = draftsOf(it);
-      const state = wasWon(it) ? "won" : drafts.isOwn(drafts.present) || drafts.earlier.length ? "draft" : "";
+      const state = winningScript(it) != null ? "won" : drafts.isOwn(drafts.present) || drafts.earlier.length ? "draft" : "";
       if (tab.dataset.state === state) return;
       tab.dataset.state = state;
       tab.title = { won: tr("You have won this challenge."), draft: tr("You have a draft for this challenge."), "": "" }[state];

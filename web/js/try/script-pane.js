@@ -32,8 +32,11 @@ export class ScriptPane {
   /** @type {{ title: string, script: string }[]} */
   #starts = [];
 
-  /** @param {import("./code-editor.js").EditorOptions & { labels?: DraftLabels }} options */
-  constructor({ onChange, labels = SCRIPT_LABELS, ...options }) {
+  /**
+   * @param {import("./code-editor.js").EditorOptions & { labels?: DraftLabels, winner?: () => string | null }} options `winner`
+   *   returns the script with which the reader has won
+   */
+  constructor({ onChange, labels = SCRIPT_LABELS, winner, ...options }) {
     /** @type {CodeEditor} */
     this.editor = new CodeEditor(part("editor"), {
       ...options,
@@ -43,7 +46,11 @@ export class ScriptPane {
       },
     });
     const elements = { status: part("saved"), restore: part("restore"), list: part("starts"), fallback: part("starts") };
-    connectDraftControls(this.keeper, elements, { ...labels, starts: () => this.#starts });
+    const starts = () => {
+      const script = winner?.();
+      return script ? [...this.#starts, { title: tr("Your winning script"), script }] : this.#starts;
+    };
+    connectDraftControls(this.keeper, elements, { ...labels, starts });
   }
 
   /**

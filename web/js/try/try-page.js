@@ -10,7 +10,7 @@ import { keepingFocus, part, revealAnswer, showHeadline } from "./parts.js";
 import { clearResult, showOutdated, showPlayedResult, showResult } from "./result.js";
 import { RunView } from "./run-view.js";
 import { ScriptPane } from "./script-pane.js";
-import { recordOutcome } from "./wins.js";
+import { recordOutcome, winningScript } from "./wins.js";
 import { tr } from "../i18n.js";
 
 /** @import { ChallengeReport, RunReport } from "../../types/page.d.ts" */
@@ -34,7 +34,7 @@ let longerBudget;
 let actions = 0;
 
 const adversary = new Adversary();
-const pane = new ScriptPane({ onChange: edited, onRun: () => search(BUDGETS[0]) });
+const pane = new ScriptPane({ onChange: edited, onRun: () => search(BUDGETS[0]), winner: () => winningScript(entry) });
 const { editor } = pane;
 const costs = new CostsView(adversary);
 const moves = new Moves((step) => run && play([...run.steps, step]));
@@ -194,7 +194,7 @@ function play(steps) {
 function showReport(report) {
   adversary.remember(entry.challenge, editor.text, report);
   recordOutcome(entry, editor.text, report.status);
-  updateTabs();
+  pane.keeper.announce();
   editor.warn(report.warnings.map(({ line }) => line));
   showRun(report, 0, true);
   if (report.error) editor.mark([report.error.line], "blamed");
