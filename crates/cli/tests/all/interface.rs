@@ -3,7 +3,7 @@
 #[path = "../../../../tests/src/interface.rs"]
 mod record;
 
-use crate::call::{bivalent, call};
+use crate::call::{bivalent, call, upgraded_story, with_version_1};
 use record::{missing_fields, recorded, recorded_entries, strings};
 use std::collections::BTreeMap;
 
@@ -47,8 +47,17 @@ fn upgraded(input: &str) -> String {
 #[test]
 fn every_call_keeps_its_status_fields_and_columns() {
     for recorded in recorded("calls").as_array().expect("a list") {
-        let args = strings(&recorded["args"]);
-        let input = upgraded(recorded["stdin"].as_str().unwrap_or_default());
+        let mut args = strings(&recorded["args"]);
+        let mut input = upgraded(recorded["stdin"].as_str().unwrap_or_default());
+        let story;
+        match args[..] {
+            ["story", "check", "-", ..] => input = with_version_1(&input),
+            ["story", "check", path, ..] => {
+                story = upgraded_story(path, "interface-story");
+                args[2] = &story;
+            }
+            _ => {}
+        }
         let output = call(&args, input.as_bytes());
         assert_eq!(output.status, recorded["status"], "{args:?}: {}", output.err);
         if recorded["json"].is_array() {
