@@ -10,11 +10,12 @@ pub fn focus(sketch: &mut Sketch, has_keys: bool) {
     sketch.messages.retain(|message| message.from.max(message.to) >= nodes);
     for actor in &mut sketch.actors[..nodes] {
         let mut committed = Value::default();
-        for (at, Look { value, status, .. }) in std::mem::take(&mut actor.looks) {
+        for (at, Look { value, status, clock_percent, .. }) in std::mem::take(&mut actor.looks) {
             if value.fill != Fill::Pale {
                 committed = value;
             }
-            actor.show(at, Look { value: committed.clone(), status, ..Look::default() });
+            let value = committed.clone();
+            actor.show(at, Look { value, status, clock_percent, ..Look::default() });
         }
     }
     label_writes(sketch, has_keys);

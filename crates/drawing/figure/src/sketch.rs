@@ -122,16 +122,25 @@ pub struct Look {
     pub version: u32,
     /// The end of a node's log, if the picture shows logs.
     pub log: Log,
+    /// The speed that an intervention has given to the clock, as a percentage, unless it is normal.
+    pub clock_percent: Option<u16>,
 }
 
 impl Look {
-    /// Returns the state, followed by the values of the other registers.
+    /// Returns the state, followed by the values of the other registers and by the clock's speed.
     #[must_use]
     pub fn details(&self) -> String {
-        self.other_values.iter().fold(self.state.clone(), |text, value| match text.as_str() {
-            "" => value.text.clone(),
-            node => tr!("{node}, {details}", details = value.text),
+        let parts = self.other_values.iter().map(|value| value.text.clone()).chain(self.clock());
+        parts.fold(self.state.clone(), |text, details| match text.as_str() {
+            "" => details,
+            node => tr!("{node}, {details}"),
         })
+    }
+
+    /// Returns the label of a clock that is too slow or too fast.
+    #[must_use]
+    pub fn clock(&self) -> Option<String> {
+        self.clock_percent.map(|percent| tr!("clock at {percent} %"))
     }
 }
 

@@ -13,6 +13,7 @@ mod explanations;
 mod labels;
 mod log_boxes;
 mod log_panel;
+mod marks;
 mod notes;
 mod performance;
 mod pictures;

@@ -1,10 +1,13 @@
 //! Simulates a run again, to record it as a sketch. Runs that are not sketched pay nothing.
+//!
+//! Every intervention that changes the run leaves a mark, even if the diagram's labels ignore it.
 
 use crate::parts::text::shown_name;
 use figure::RunTarget;
 use figure::sketch::{Actor, CLIENTS_MAX, Ending, Look, Message, NODES_MAX, Sketch, Status, Value};
 use i18n::tr;
 use machine::{Machine, NodeId, NodeSet, Time};
+use scene::Color;
 use sim::{
     InFlightMessage, Input, Intervention, LossReason, MsgId, NodeNames, Observer, Setup, SimEvent,
     World,
@@ -25,7 +28,8 @@ pub trait Labels<M: Machine> {
     fn label(&self, _message: &InFlightMessage<M::Msg>) -> String {
         String::new()
     }
-    /// Returns the contents of a visible message in words, such as "accept 1, ballot 3".
+    /// Returns the contents of a message in words, such as "accept 1, ballot 3". A routine message
+    /// needs them if an intervention drops or holds it.
     fn contents(&self, _message: &InFlightMessage<M::Msg>) -> String {
         String::new()
     }
@@ -73,7 +77,17 @@ impl<M: Machine> Replay<'_, M> {
         if sketch.actors.len() > NODES_MAX + CLIENTS_MAX {
             return sketch;
         }
-        let mut recorder = Recorder { labels, inputs: &self.setup.inputs, sketch, ids: Vec::new() };
+        let is_clock_change =
+            |it: &&Input| matches!(it.intervention, Intervention::ClockRate { .. });
+        let mut recorder = Recorder {
+            labels,
+            inputs: &self.setup.inputs,
+            clock_changes: self.setup.inputs.iter().filter(is_clock_change).collect(),
+            empty_disks: vec![None; sketch.actors.len()],
+            sketch,
+            ids: Vec::new(),
+            routine: Vec::new(),
+        };
         let mut world = World::new(self.setup, &mut recorder);
         recorder.update_looks(&world);
         while world.events() < EVENTS_MAX && world.next(self.setup, self.until, &mut recorder) {
@@ -81,6 +95,7 @@ impl<M: Machine> Replay<'_, M> {
         }
         // An intervention may have delayed or held a message since it was sent.
         world.in_flight_messages().for_each(|it| recorder.end(it, it.due, it.loss));
+        recorder.hide_routine_messages();
         Sketch { end: world.now(), is_truncated: world.events() >= EVENTS_MAX, ..recorder.sketch }
     }
 }
@@ -91,6 +106,21 @@ struct Recorder<'a, M: Machine> {
     sketch: Sketch,
     /// The id of each of the sketch's messages, in increasing order.
     ids: Vec<MsgId>,
+    /// The indices of the sketch's routine messages, which an intervention may drop or hold.
+    routine: Vec<usize>,
+    clock_changes: Vec<&'a Input>,
+    /// For each actor that is unchanged since it has lost its disk, the time of that restart and
+    /// the look after it.
+    empty_disks: Vec<Option<(Time, Look)>>,
+}
+
+/// Returns true if an intervention can hold a message back.
+fn holds<Msg>(input: &Input, flight: &InFlightMessage<Msg>) -> bool {
+    match input.intervention {
+        Intervention::Delay { id, .. } => id == flight.id,
+        Intervention::Hold(from, to) => (from, to) == (flight.from, flight.to),
+        _ => false,
+    }
 }
 
 impl<M: Machine> Recorder<'_, M> {
@@ -103,8 +133,44 @@ impl<M: Machine> Recorder<'_, M> {
             } else if world.paused(node) {
                 look.status = Status::Paused;
             }
+            let mut begun = self.clock_changes.iter().filter(|it| it.at <= world.now()).rev();
+            let percent = begun.find_map(|it| match it.intervention {
+                Intervention::ClockRate { node: owner, percent } if owner == node => Some(percent),
+                _ => None,
+            });
+            let empty_disk = &mut self.empty_disks[node.index()];
+            empty_disk.take_if(|(at, first)| *at < world.now() && *first != look);
+            if let Some((_, first)) = empty_disk {
+                first.clone_from(&look);
+                look.remark = Some((tr!("empty disk").to_owned(), Color::Red));
+            }
+            look.clock_percent = percent.filter(|it| *it != 100);
             actor.show(world.now(), look);
         }
+    }
+
+    /// Removes the routine messages, except a dropped one, and one for each hold that affects no other.
+    fn hide_routine_messages(&mut self) {
+        let messages = &mut self.sketch.messages;
+        let mut is_shown = vec![true; messages.len()];
+        self.routine.iter().for_each(|&index| is_shown[index] = false);
+        let mut held: Vec<_> =
+            (0..messages.len()).filter(|&it| is_shown[it] && messages[it].held.is_some()).collect();
+        for &index in &self.routine {
+            let message = &messages[index];
+            let shares_hold = |&other: &usize| {
+                let other = &messages[other];
+                // One statement can hold the links from several senders, or to several receivers.
+                (other.from == message.from || other.to == message.to)
+                    && other.sent <= message.ended
+                    && message.sent <= other.ended
+            };
+            let marks_hold = message.held.is_some() && !held.iter().any(shares_hold);
+            held.extend(marks_hold.then_some(index));
+            is_shown[index] = marks_hold || message.ending == Ending::Lost(LossReason::Dropped);
+        }
+        let mut is_shown = is_shown.into_iter();
+        messages.retain(|_| is_shown.next() == Some(true));
     }
 
     fn end(&mut self, flight: &InFlightMessage<M::Msg>, at: Time, loss: Option<LossReason>) {
@@ -116,12 +182,7 @@ impl<M: Machine> Recorder<'_, M> {
             let last_leg = (message.ended - message.sent) / 4;
             message.held = Some((message.ended - last_leg, at - last_leg));
             // A diagram labels the delays of its own scheduler itself.
-            let holds_it = |input: &Input| match input.intervention {
-                Intervention::Delay { id, .. } => id == flight.id,
-                Intervention::Hold(from, to) => (from, to) == (flight.from, flight.to),
-                _ => false,
-            };
-            if message.label.is_empty() && self.inputs.iter().any(holds_it) {
+            if message.label.is_empty() && self.inputs.iter().any(|it| holds(it, flight)) {
                 let label = if self.labels.is_brief() { tr!("delayed") } else { tr!("held") };
                 label.clone_into(&mut message.label);
             }
@@ -142,7 +203,14 @@ impl<M: Machine> Observer<M> for Recorder<'_, M> {
             SimEvent::Sent(flight) => {
                 let (from, to) = (flight.from.index(), flight.to.index());
                 let has_link = from != to && from.max(to) < self.sketch.actors.len();
-                let Some(value) = self.labels.value(flight).filter(|_| has_link) else { return };
+                let value = self.labels.value(flight);
+                let affects_it = |it: &Input| {
+                    holds(it, flight) || it.intervention == Intervention::Drop(flight.id)
+                };
+                if !has_link || (value.is_none() && !self.inputs.iter().any(affects_it)) {
+                    return;
+                }
+                self.routine.extend(value.is_none().then_some(self.ids.len()));
                 self.ids.push(flight.id);
                 self.sketch.messages.push(Message {
                     target: RunTarget::Message(flight.id.0).into(),
@@ -152,13 +220,18 @@ impl<M: Machine> Observer<M> for Recorder<'_, M> {
                     ended: flight.due,
                     held: None,
                     ending: Ending::Delivered,
-                    value,
+                    value: value.unwrap_or_default(),
                     label: self.labels.label(flight),
                     contents: self.labels.contents(flight),
                 });
             }
             SimEvent::Arrived(flight) => self.end(flight, at, None),
             SimEvent::Lost(flight, reason) => self.end(flight, at, Some(reason)),
+            SimEvent::Restarted(node, true) => {
+                if let Some(empty_disk) = self.empty_disks.get_mut(node.index()) {
+                    *empty_disk = Some((at, Look::default()));
+                }
+            }
             SimEvent::ConnectivityChanged(blocked) => {
                 let actors = &self.sketch.actors;
                 let nodes = NodeSet::first(actors.len());

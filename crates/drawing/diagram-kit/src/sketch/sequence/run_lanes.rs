@@ -179,6 +179,10 @@ impl Change {
             (_, Status::Running) => None,
         };
         let mut notes = Vec::from_iter(status.map(|(text, style)| (text.to_owned(), style)));
+        if old.clock_percent != new.clock_percent {
+            let normal = || (tr!("normal clock").to_owned(), TEXT.bold());
+            notes.push(new.clock().map_or_else(normal, |text| (text, fault)));
+        }
         if new.status == Status::Crashed {
             return Some(Self { at, actor, symbol: Symbol::Crash, notes, place: Place::Column });
         }

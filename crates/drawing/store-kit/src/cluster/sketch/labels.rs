@@ -81,7 +81,11 @@ impl<S: SketchedStore> Labels<Cluster<S>> for StoreLabels<'_, S> {
         if !matches!(message.msg, WireMessage::Peer(_) | WireMessage::Request(_, Op::Read(_), _)) {
             return String::new();
         }
-        self.payload(message.id).map_or_default(|it| it.contents(&self.wording.values))
+        match (self.payload(message.id), &message.msg) {
+            (Some(payload), _) => payload.contents(&self.wording.values),
+            (None, WireMessage::Peer(routine)) => S::message_label(routine),
+            (None, _) => String::new(),
+        }
     }
 
     fn inbox_text(&self, from: NodeId, message: &Msg<S>) -> String {

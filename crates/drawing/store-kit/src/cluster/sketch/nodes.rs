@@ -412,8 +412,8 @@ impl Node {
             state: parts
                 .chain(local_change)
                 .fold(String::new(), |text, part| attributes(&[&text, &part])),
-            version: 0,
             log: log.unwrap_or_default(),
+            ..Look::default()
         }
     }
 }

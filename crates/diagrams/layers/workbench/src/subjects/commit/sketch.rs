@@ -18,14 +18,16 @@ use scene::Color;
 
 /// Returns the sketch with every message.
 pub fn full(bench: Workbench<'_>) -> Sketch {
-    with_looks(bench, Detail::Full, &|period, _| {
+    with_looks(bench, Detail::Full, &|period, now| {
         let value = match period.phase {
             Phase::Collecting => Value::default(),
             Phase::Prepared | Phase::Blocked => Value::new(tr!("yes"), Fill::Hollow),
             Phase::Committed => Value::new(tr!("commit"), Fill::Solid),
             Phase::Aborted => aborted(tr!("abort")),
         };
-        Look { value, remark: remark(period), ..Look::default() }
+        let is_ordered = bench.params.is_manual() && has_timed_out(bench, period.node, now);
+        let state = if is_ordered { tr!("timed out") } else { "" };
+        Look { value, remark: remark(period), state: state.to_owned(), ..Look::default() }
     })
 }
 
