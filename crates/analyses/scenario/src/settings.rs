@@ -10,10 +10,10 @@ use crate::statement::{Event, Line, Scenario, Statement};
 use crate::stores::{self, DIAGRAMS, Entries};
 use figure::sketch::{NODES_MAX, SEQUENCE_VIEW};
 use figure::stepper::{Layout, Protocol, Stepper};
-use figure::{Entry, Figure};
+use figure::{Entry, FIRST_VERSION, Figure, Former};
 use i18n::tr;
 use machine::{NodeId, Time};
-use params::{Detail, InvalidValue, Link, Spec};
+use params::{Detail, InvalidValue, Link, Spec, Version};
 use std::collections::BTreeMap;
 
 /// The settings with which little happens besides the statements. Stored scenarios rely on them.
@@ -311,10 +311,39 @@ fn entry(scenario: &Scenario, entries: Entries<'_>) -> Result<&'static Entry, Sc
     }
     let missing = || ScenarioError::new(*link_line, tr!("The diagram {name} is not loaded."));
     let entry = stores::entry(link, entries).ok_or_else(missing)?;
+    if let Some(error) = wrong_size_key(scenario, entry) {
+        return Err(error);
+    }
     match link.pairs.iter().position(|(key, _)| !has_key(entry, key)) {
         Some(index) => Err(unknown_setting(scenario, entry, index)),
         None => Ok(entry),
     }
+}
+
+/// Returns the error for a number of servers that only the other of the keys `n` and `nodes` takes.
+fn wrong_size_key(scenario: &Scenario, entry: &Entry) -> Option<ScenarioError> {
+    let link = &scenario.link;
+    let position = |id| link.pairs.iter().position(|(key, _)| params::is_key_of(key, id));
+    let (index, typed, meant) = match (position("n"), position("nodes")) {
+        (Some(index), None) => (index, "n", "nodes"),
+        (None, Some(index)) => (index, "nodes", "n"),
+        _ => return None,
+    };
+    let text = &link.pairs[index].1;
+    let accepts = |id: &str| {
+        let spec = entry.specs.iter().find(|it| it.id == id);
+        let value = spec.and_then(|it| it.parse_strict(text).ok());
+        let rules_out = |&(diagram, key, former): &(&str, &str, Former)| {
+            (diagram, key) == (entry.id, id)
+                && matches!(former, Former::Minimum(min) if value < Some(min))
+        };
+        value.is_some() && !(link.version == Version::First && FIRST_VERSION.iter().any(rules_out))
+    };
+    let count: u8 = text.trim().parse().ok().filter(|_| !accepts(typed) && accepts(meant))?;
+    let mut corrected = link.clone();
+    meant.clone_into(&mut corrected.pairs[index].0);
+    let message = tr!("Write {meant}={count} instead of {typed}={count}.");
+    Some(link_error(scenario, message, Some(corrected)))
 }
 
 fn keys(entry: &Entry) -> impl Iterator<Item = &'static str> {

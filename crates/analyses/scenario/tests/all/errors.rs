@@ -47,6 +47,21 @@ fn an_invalid_line_offers_a_correction_with_the_same_meaning() {
 }
 
 #[test]
+fn a_number_of_servers_under_the_wrong_key_offers_the_right_key() {
+    for (line, suggestion) in [
+        ("cap?nodes=3&mode=cp", Some("cap?n=3&mode=cp")),
+        ("cap?v=1&n=2", Some("cap?v=1&nodes=2")),
+        ("quorums?nodes=5", Some("quorums?n=5")),
+        ("quorums?n=2", None),
+        ("cap?nodes=200", None),
+    ] {
+        let error = error(&format!("{line}; Alice writes 1 at A"));
+        assert_eq!((error.line, error.suggestion.as_deref()), (1, suggestion), "{error}");
+        _ = suggestion.map(|line| met(&format!("{line}; Alice writes 1 at A")));
+    }
+}
+
+#[test]
 fn a_correction_that_could_change_the_meaning_is_not_offered() {
     for (line, cause) in [
         ("Bob writes \"1,5\" at A", "no comma"),
