@@ -80,6 +80,10 @@ impl Outcome for CapOutcome<'_> {
         StoreFinding::failures(&self.at.report).iter().map(OutcomeKind::of).collect()
     }
 
+    fn property(&self) -> Option<&'static str> {
+        self.finding.property()
+    }
+
     fn headline(&self) -> Headline {
         self.finding.headline(&self.at.report)
     }

@@ -16,16 +16,22 @@ use sim::World;
 use store_kit::cluster::{self, Cluster, Run};
 
 /// Returns the name of a store's consistency level, if that level has no staleness bound.
-fn level_label(kind: ServiceKind) -> &'static str {
-    match kind {
+fn level_label(kind: ServiceKind) -> Option<&'static str> {
+    Some(match kind {
         ServiceKind::Linearizable => tr!("linearizable"),
         ServiceKind::Serializable => tr!("serializable"),
         ServiceKind::Snapshot => tr!("snapshot"),
         ServiceKind::ReadAtomic => tr!("read atomic"),
         ServiceKind::Sequential => tr!("sequential"),
         ServiceKind::Causal => tr!("causal"),
-        _ => tr!("eventual"),
-    }
+        ServiceKind::Eventual => tr!("eventual"),
+        ServiceKind::Bounded
+        | ServiceKind::Store
+        | ServiceKind::Gateway
+        | ServiceKind::Router
+        | ServiceKind::Cache
+        | ServiceKind::Behind => return None,
+    })
 }
 
 /// The data from which the graph of services is drawn.
@@ -53,7 +59,7 @@ impl Canvas<'_> {
                 let lag = Axis::Recency.text(vector[Axis::Recency]);
                 phrases.push([tr!("lags up to {lag}"), tr!("lags {lag}")]);
             }
-            Role::Store(_) => phrases.push(both(level_label(kind), level_label(kind))),
+            Role::Store(_) => phrases.extend(level_label(kind).map(|label| both(label, label))),
             Role::Router => phrases.push(both(tr!("routes by key"), tr!("by key"))),
             Role::Gateway if service.calls.len() > 1 => {
                 phrases.push(both(tr!("first success"), tr!("fans out")));

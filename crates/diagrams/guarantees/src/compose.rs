@@ -55,6 +55,12 @@ impl Composition {
         self.offered[axis] > 0
     }
 
+    /// Returns true if the result counts a guarantee. It counts all that a linearizable store offers,
+    /// so that a store which promises less does not look better.
+    pub(super) fn is_compared(&self, axis: Axis) -> bool {
+        axis != Visibility || self.offers(axis)
+    }
+
     /// Lists a vector's levels of the guarantees that the stores offer.
     pub(super) fn describe(&self, vector: Vector) -> String {
         let part = |axis: Axis| {

@@ -169,7 +169,7 @@ impl<'a> ChainOutcome<'a> {
     ) -> Headline {
         let (composition, report) = (self.composition, &self.at.report);
         let (answered, begun) = (report.shown_total().answered, report.shown_total().begun());
-        let total = Axis::ALL.into_iter().filter(|axis| composition.offers(*axis)).count();
+        let total = Axis::ALL.into_iter().filter(|axis| composition.is_compared(*axis)).count();
         let answers = tr!("It answered {answered} of {count} request."
             | "It answered {answered} of {count} requests." % begun);
         let sentence = match stale.map(|(age, _)| (age, number::duration(age.as_us()))) {
@@ -207,7 +207,7 @@ impl<'a> ChainOutcome<'a> {
         };
         let (tone, verdict) = if missed_own_write {
             (Tone::Violated, OWN_WRITES.0)
-        } else if composition.offered[Axis::Order] == LINEARIZABLE
+        } else if (stale.is_some() || composition.offered[Axis::Order] == LINEARIZABLE)
             && report.violates_linearizability()
         {
             (Tone::Violated, "linearizable")
@@ -282,6 +282,13 @@ impl Outcome for ChainOutcome<'_> {
             kinds.push(Finding::NoRead { failed: None }.kind());
         }
         kinds
+    }
+
+    fn property(&self) -> Option<&'static str> {
+        match self.finding.failed_request() {
+            Some(_) => Some("available"),
+            None => self.headline().checked_property(),
+        }
     }
 
     fn headline(&self) -> Headline {

@@ -3,7 +3,8 @@
 //! The stores are on the left and the clients on the right. Below the services, each guarantee that
 //! changes has a *lane*, which is divided into *bands*: wide while the guarantee is intact, narrower
 //! once it is weakened, and absent once it is lost. A band ends below the service that changes its
-//! guarantee. The guarantees that the chain keeps share one last lane.
+//! guarantee. A guarantee that the stores do not offer has an empty lane. The guarantees that the chain
+//! keeps share one last lane.
 
 use super::canvas::Canvas;
 use super::diagram::Guarantees;
@@ -69,10 +70,10 @@ pub struct Lanes<'a> {
     pub trip: Option<&'a Trip<'a>>,
 }
 
-/// The guarantees that the stores offer, arranged in lanes.
+/// The guarantees, arranged in lanes.
 struct Rows {
     area: Rect,
-    /// The guarantees that a service changes, or that the run has violated.
+    /// The guarantees that the stores lack, that a service changes, or that the run has violated.
     changed: Vec<(Axis, Option<String>)>,
     kept: Vec<Axis>,
 }
@@ -146,10 +147,10 @@ impl Lanes<'_> {
     fn rows(&self, layout: &Layout, area: Rect) -> Rows {
         let whole = &self.canvas.composed[0];
         let mut rows = Rows { area, changed: Vec::new(), kept: Vec::new() };
-        for axis in AXES.into_iter().filter(|it| whole.offers(*it)) {
+        for axis in AXES.into_iter().filter(|it| whole.is_compared(*it)) {
             let shortfall = result::shortfall(self.diagram, whole, self.report, axis);
             let is_changed = layout.stages.iter().any(|it| it.vector[axis] != whole.offered[axis]);
-            if is_changed || shortfall.is_some() {
+            if !whole.offers(axis) || is_changed || shortfall.is_some() {
                 rows.changed.push((axis, shortfall));
             } else {
                 rows.kept.push(axis);
@@ -191,6 +192,9 @@ impl Lanes<'_> {
         scene: &mut Scene,
     ) {
         let whole = &self.canvas.composed[0];
+        if !whole.offers(axis) {
+            return draw_empty_lane(layout, axis, lane, scene);
+        }
         let state = Preservation::of(whole.offered[axis], whole.vector[axis], axis);
         let is_kept = matches!(state, Preservation::Preserved);
         // The services' availability does not cover the faults of the network.
@@ -256,6 +260,16 @@ impl Lanes<'_> {
             scene.add_hit(hit.symbol(state.symbol()));
         }
     }
+}
+
+/// Draws the lane of a guarantee that the stores do not offer.
+fn draw_empty_lane(layout: &Layout, axis: Axis, lane: Rect, scene: &mut Scene) {
+    let value = tr!("never promised");
+    let named = tr!("{label}: {value}", label = axis.title());
+    scene.rect(lane, 0.0, Style::stroke(Color::Gray, 1.0).dashed());
+    let text = if layout.is_narrow { &named } else { value };
+    scene.fit_text(lane.split_left(GLYPH_WIDTH).1, &[text], layout.text.muted());
+    scene.add_hit(Hit::pointer_only(ChainTarget::Row(axis as u8), named, lane));
 }
 
 /// Writes the name of a lane to its left, unless the picture is narrow. Returns the lane's area.

@@ -270,13 +270,13 @@ pub fn describe(attempt: &Attempt, is_taken: bool) -> String {
 fn describe_change(actor: &str, change: AdminRequest, is_taken: bool) -> String {
     let server = marked(change.server);
     match (change.action, is_taken) {
-        (AdminAction::AddLearner, true) => tr!("{actor} will add {server}"),
+        (AdminAction::AddLearner, true) => tr!("{actor} starts to add {server}"),
         (AdminAction::AddLearner, false) => tr!("{actor} cannot add {server}"),
-        (AdminAction::Promote, true) => tr!("{actor} will promote {server}"),
+        (AdminAction::Promote, true) => tr!("{actor} starts to promote {server}"),
         (AdminAction::Promote, false) => tr!("{actor} cannot promote {server}"),
-        (AdminAction::Remove, true) => tr!("{actor} will remove {server}"),
+        (AdminAction::Remove, true) => tr!("{actor} starts to remove {server}"),
         (AdminAction::Remove, false) => tr!("{actor} cannot remove {server}"),
-        (AdminAction::TransferLeadership, true) => tr!("{actor} will make {server} the leader"),
+        (AdminAction::TransferLeadership, true) => tr!("{actor} starts a transfer to {server}"),
         (AdminAction::TransferLeadership, false) => tr!("{actor} cannot make {server} the leader"),
     }
 }

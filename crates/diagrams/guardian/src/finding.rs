@@ -204,6 +204,10 @@ impl<'a> MainFinding<'a> {
             Finding::Violated(_) => {
                 headline.plainly(violation::title(&self.verdict, &self.at.report))
             }
+            // Without the mechanism, only the failure may have kept the invariant.
+            Finding::Holds(Some(_)) if !self.at.params.on => {
+                headline.plainly(tr!("A request failed"))
+            }
             Finding::Holds(_) if guards_reads => headline.plainly(tr!("No read missed a write")),
             Finding::Holds(_) => headline.plainly(tr!("No rule was broken")),
             Finding::Unanswered(_) => headline.termed(tr!("Invariant not tested")),
@@ -244,6 +248,14 @@ impl<'a> MainFinding<'a> {
 impl Outcome for MainFinding<'_> {
     fn kind(&self) -> OutcomeKind {
         OutcomeKind::of(&self.finding)
+    }
+
+    fn property(&self) -> Option<&'static str> {
+        match self.finding {
+            Finding::Unanswered(_) => Some("available"),
+            Finding::Holds(Some(_)) if !self.at.params.on => Some("available"),
+            Finding::Violated(_) | Finding::Holds(_) | Finding::Untested => Some(self.verdict.id),
+        }
     }
 
     fn headline(&self) -> Headline {

@@ -140,12 +140,13 @@ impl<'a> Reads<'a> {
             return (title, sentences(&sentence, &retries));
         }
         let counts = tr!("Finished reads: {count} ({stale} stale, {failed} failed).");
-        let sentence = match params.values.level {
-            ConsistencyLevel::Eventual if params.values.has_leader() => sentences(
-                &sentences(tr!("This is the median."), &counts),
-                tr!("Reads can see uncommitted writes."),
-            ),
-            _ => sentences(&tr!("This is the median from {region}."), &counts),
+        let sees_uncommitted =
+            params.values.level == ConsistencyLevel::Eventual && params.values.has_leader();
+        let sentence = if sees_uncommitted {
+            let median = sentences(tr!("This is the median."), &counts);
+            sentences(&median, tr!("Reads can see uncommitted writes."))
+        } else {
+            sentences(&tr!("This is the median from {region}."), &counts)
         };
         (tr!("Your reads take {time}"), sentence)
     }

@@ -15,6 +15,8 @@ pub enum Effect {
     Refusal,
     /// The replica refused a request because it had degraded, but the client never learned that.
     UnheardRefusal,
+    /// The replica answered a read with a stale value.
+    StaleRead,
     /// The replica served a request while it was degraded.
     Answer,
 }
@@ -37,9 +39,11 @@ impl Effect {
         if request.answered_by(report.now) {
             let is_degraded =
                 |at| at >= late.end && periods::mode_at(report, late.server, at) == Mode::Minority;
-            let is_served = is_degraded(request.invoked)
-                && is_degraded(request.ended?)
-                && report.request(request).attempts().all(|it| it.server == late.server);
+            let is_own = report.request(request).attempts().all(|it| it.server == late.server);
+            if is_own && request.stale.is_some() {
+                return Some(Self::StaleRead);
+            }
+            let is_served = is_own && is_degraded(request.invoked) && is_degraded(request.ended?);
             return is_served.then_some(Self::Answer);
         }
         let failure = report.failure(request).filter(|it| it.node == late.server)?;

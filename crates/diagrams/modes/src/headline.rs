@@ -73,8 +73,14 @@ fn with_second_line(headline: Headline, finding: Finding, report: &ClusterReport
     match finding {
         Finding::BrokenPromise(_) => headline.termed(tr!("Guarantee violated")),
         Finding::Floor => headline.termed(tr!("Floor mode")),
-        Finding::LateDetection { alarms: None, .. } => {
-            headline.plainly(tr!("A replica noticed late"))
+        Finding::LateDetection { alarms: None, period } => {
+            headline.plainly(match Effect::of(report, &period) {
+                Some(Effect::EarlyRefusal | Effect::Refusal | Effect::UnheardRefusal) => {
+                    tr!("A request was refused")
+                }
+                Some(Effect::StaleRead) => tr!("A read was stale"),
+                Some(Effect::Answer) | None => tr!("A replica noticed late"),
+            })
         }
         Finding::LateDetection { .. } => headline.plainly(tr!("The replicas guessed wrong")),
         Finding::FalseAlarms(_) => headline.plainly(tr!("A replica gave up too soon")),
@@ -150,6 +156,7 @@ fn late_detection(report: &ClusterReport<'_>, late: &ModePeriod, alarms: usize) 
         Some(Effect::EarlyRefusal) => tr!("It had already refused a request before then."),
         Some(Effect::Refusal) => tr!("In degraded mode, it then refused a request."),
         Some(Effect::UnheardRefusal) => tr!("It then refused a request, but the refusal was lost."),
+        Some(Effect::StaleRead) => tr!("It kept answering, and returned a stale value."),
         Some(Effect::Answer) => tr!("It kept accepting requests in degraded mode."),
         None => tr!("Only then did it enter degraded mode."),
     };

@@ -212,7 +212,7 @@ fn with_fault_remark(
         return remarks::append(cue, is_harmless.then(|| remark.to_owned()));
     }
     let Some(names) = crash_remarks::crashed_by(report, at) else {
-        return remarks::append(cue, Some(crash_remarks::before_first_crash(report)));
+        return remarks::append(cue, Some(crash_remarks::before_first_crash()));
     };
     if request.answered_by(at) && !request.is_old_read() {
         let remark = if periods.iter().any(|it| it.start <= at && it.is_cut_off()) {

@@ -1,6 +1,7 @@
 //! Connects a [`Finding`] with its words, and finds the moment at which the picture shows it.
 
 use super::diagram::OperatingModes;
+use super::effect::Effect;
 use super::finding::{Finding, LINGER_MAX};
 use super::params::Policy;
 use super::periods::{self, ModePeriod};
@@ -66,6 +67,17 @@ impl Outcome for ReplicasOutcome<'_> {
         let ClusterAt { params, report, .. } = &self.at;
         let failures = Finding::failures(params, report, &periods::of_replicas(report));
         failures.iter().flatten().map(OutcomeKind::of).collect()
+    }
+
+    fn property(&self) -> Option<&'static str> {
+        let Finding::LateDetection { period, alarms: None } = self.finding else {
+            return self.headline().checked_property();
+        };
+        match Effect::of(&self.at.report, &period)? {
+            Effect::EarlyRefusal | Effect::Refusal | Effect::UnheardRefusal => Some("available"),
+            Effect::StaleRead => Some("linearizable"),
+            Effect::Answer => None,
+        }
     }
 
     fn headline(&self) -> Headline {

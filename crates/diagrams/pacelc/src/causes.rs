@@ -231,7 +231,10 @@ impl Causes<'_> {
                     new = text::assignment(request.op.key(), new)
                 );
             }
-            FactKind::Behind if self.params.values.has_controller() => {
+            FactKind::Behind
+                if self.params.values.has_controller()
+                    && self.report.request(request).mixed_failures().is_none() =>
+            {
                 fact.kind = FactKind::InheritedEntries;
                 cause.sentence =
                     tr!("Leader {name} had not yet committed the entries that it had inherited.");

@@ -306,6 +306,16 @@ impl Outcome for PacelcOutcome<'_> {
         self.otherwise.median_read.filter(|_| is_measured).map(Time::as_s_f64)
     }
 
+    fn property(&self) -> Option<&'static str> {
+        match self.finding {
+            Finding::LostWrites(_) => Some("no-lost-write"),
+            Finding::NoLeader | Finding::Failures(_) | Finding::Unanswered => Some("available"),
+            Finding::StaleReads | Finding::NotLinearizable(_) => Some("linearizable"),
+            Finding::Request(finding) => finding.property(),
+            Finding::ReadLatency(_) | Finding::BlockedWrite(_) | Finding::NoReads => None,
+        }
+    }
+
     fn headline(&self) -> Headline {
         headline::headline(self)
     }

@@ -1,14 +1,13 @@
 //! Words a finding as the result and as the caption.
 //!
-//! The cards show weighted numbers. A result therefore gives the plain count first, and calls the
-//! read with the weighted median latency *typical*.
+//! The *typical* read has the median latency, in which every client has the same weight.
 
 use super::causes::ReadPath;
 use super::class::{self, DuringPartition};
 use super::finding::{Finding, PacelcOutcome};
 use super::followed::{has_failed, is_read, typical_read};
 use super::random_faults::RandomFault;
-use super::requests::{Phase, Tally};
+use super::requests::{Phase, Share, Tally};
 use figure::{Headline, Measurement, Tone, sentences};
 use i18n::tr;
 use machine::{NodeSet, Time};
@@ -189,72 +188,70 @@ fn failures(outcome: &PacelcOutcome<'_>, phase: Phase) -> (Tally, usize, bool) {
     (tally, tally.requests + open, open > 0)
 }
 
+/// Words the shares of both sides of a partition under steady traffic. Each includes the `open`
+/// requests of its side.
+fn of_sides<'a>(
+    outcome: &PacelcOutcome<'_>,
+    mut sides: [Share; 2],
+    open: impl Iterator<Item = &'a ClientOperation>,
+) -> Option<[Measurement; 2]> {
+    open.for_each(|request| sides[usize::from(!outcome.is_cut_off(request))].whole += 1);
+    Share::of_both(sides).filter(|_| outcome.at.params.values.is_steady())
+}
+
 fn partition_failures(outcome: &PacelcOutcome<'_>) -> String {
     let (tally, whole, has_open) = failures(outcome, Phase::Partitioned);
-    let (part, share) = (tally.failed, Measurement::share(tally.failure_rate));
-    if tally.is_weighted(tally.requests) {
-        // A request that outlasts the run must not seem to have succeeded.
-        if has_open && outcome.at.report.now >= outcome.at.params.values.length {
-            let open = whole - tally.requests;
-            return tr!(
-                "During the partition, {part} of {whole} requests failed ({open} still waiting)."
-            );
-        }
+    let (settings, report, part) = (&outcome.at.params.values, &outcome.at.report, tally.failed);
+    // Steady traffic always has open requests, but one that outlasts the run has not succeeded.
+    if has_open && settings.is_steady() && report.now >= settings.length {
+        let open = whole - tally.requests;
         return tr!(
-            "During the partition, {part} of {whole} requests failed (time-weighted {share})."
+            "During the partition, {part} of {whole} requests failed ({open} still waiting)."
         );
+    }
+    let open = outcome.open_requests(Phase::Partitioned);
+    if let Some([minority, majority]) = of_sides(outcome, tally.failed_by_side, open) {
+        return tr!("Failures in the partition: {minority} (minority), {majority} (majority).");
     }
     let sentence = tr!("During the partition, {part} of {count} request failed."
         | "During the partition, {part} of {count} requests failed." % whole);
-    if has_open { outcome.at.report.noting_open_requests(sentence) } else { sentence }
+    if has_open && !settings.is_steady() { report.noting_open_requests(sentence) } else { sentence }
 }
 
 /// A partition that begins later can still make such a request fail.
 fn healthy_failures(outcome: &PacelcOutcome<'_>) -> String {
-    let (tally, whole, has_open) = failures(outcome, Phase::Healthy);
-    let (part, share) = (tally.failed, Measurement::share(tally.failure_rate));
+    let (Tally { failed: part, .. }, whole, has_open) = failures(outcome, Phase::Healthy);
     let (Tally { failed, .. }, begun, _) = failures(outcome, Phase::Partitioned);
-    match (part, failed, tally.is_weighted(tally.requests)) {
-        (0, 1.., _) => partition_failures(outcome),
-        (_, 1.., true) => tr!(
-            "Requests failed outside a partition ({part} of {whole}, time-weighted {share}) and \
-             during one ({failed} of {begun})."
-        ),
-        (_, 1.., false) => tr!(
+    match (part, failed) {
+        (0, 1..) => partition_failures(outcome),
+        (_, 1..) => tr!(
             "Requests failed outside a partition ({part} of {whole}) and during one ({failed} of \
              {begun})."
         ),
-        (_, 0, true) => tr!(
-            "{part} of {whole} requests that began outside a partition failed (time-weighted {share})."
-        ),
-        (_, 0, false) => {
+        (_, 0) => {
             let sentence = tr!("{part} of {count} request that began outside a partition failed."
                 | "{part} of {count} requests that began outside a partition failed." % whole);
-            if has_open { outcome.at.report.noting_open_requests(sentence) } else { sentence }
+            let matters = has_open && !outcome.at.params.values.is_steady();
+            if matters { outcome.at.report.noting_open_requests(sentence) } else { sentence }
         }
     }
 }
 
 fn stale_reads(outcome: &PacelcOutcome<'_>) -> String {
-    let tally = outcome.tallies[1];
-    let (part, answered, share) = (tally.stale, tally.reads, Measurement::share(tally.stale_rate));
-    if !tally.is_weighted(answered) {
-        tr!("During the partition, {part} of {count} answered read was stale."
-            | "During the partition, {part} of {count} answered reads were stale." % answered)
-    } else if tally.failed > 0 {
-        tr!("During the partition, {part} of {answered} answered reads were stale (time-weighted \
-             {share}).")
-    } else {
-        let open = outcome.open_requests(Phase::Partitioned).filter(|it| is_read(it));
-        let whole = answered + open.count();
-        tr!("During the partition, {part} of {whole} reads were stale (time-weighted {share}).")
+    let Tally { stale: part, reads, stale_by_side, .. } = outcome.tallies[1];
+    match of_sides(outcome, stale_by_side, std::iter::empty()) {
+        Some([minority, majority]) => {
+            tr!("Stale reads in the partition: {minority} (minority), {majority} (majority).")
+        }
+        None => tr!("During the partition, {part} of {count} answered read was stale."
+            | "During the partition, {part} of {count} answered reads were stale." % reads),
     }
 }
 
 fn read_latency(median: Time, healthy: Tally, outcome: &PacelcOutcome<'_>) -> Headline {
     let (latency, part) = (number::duration(median.as_us()), healthy.stale);
     let sentence = match (outcome.has_single_read(), part) {
-        (true, 0) => tr!("Without a partition, the read took {latency}, and was fresh."),
+        (true, 0) => tr!("Without a partition, the read took {latency}, and was not stale."),
         (true, _) => tr!("Without a partition, the read took {latency}, but was stale."),
         (false, _) => tr!(
             "Without a partition, a typical read took {latency}, and {part} of {count} answered \

@@ -243,10 +243,9 @@ impl Card {
         // The consistent leaf of a partition can have stale reads only with low latency.
         let allows_stale = self.leaf.partitioned && self.class == PC_EL;
         let label = sentences(&label, if allows_stale { translate(PC_EL_CAVEAT) } else { "" });
-        let weights = tr!(
-            "Every client has the same weight in a percentage, and in the median that gives a typical read."
-        );
-        let is_weighted = self.tally.requests > 0 && !settings.is_short();
+        let weights =
+            tr!("Every client has the same weight in the median that gives a typical read.");
+        let is_weighted = self.tally.requests > 0 && !settings.is_short() && !self.leaf.partitioned;
         let label = sentences(&label, if is_weighted { weights } else { "" });
         let hit = Hit::new(PacelcTarget::Leaf(self.leaf.id), sentences(&label, latest), area);
         scene.add_hit(hit.symbol("leaf"));
@@ -256,7 +255,7 @@ impl Card {
     pub fn quantities(&self, full: Time) -> [Quantity; 2] {
         let Self { leaf, tally, .. } = self;
         match leaf.partitioned {
-            true if !leaf.consistent && tally.stale_rate >= tally.failure_rate => {
+            true if !leaf.consistent && tally.stale >= tally.failed => {
                 [Quantity::Stale, Quantity::Failed]
             }
             true => [Quantity::Failed, Quantity::Stale],

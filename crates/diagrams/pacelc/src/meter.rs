@@ -1,6 +1,6 @@
 //! A *meter*: one measurement on a leaf's card, as a number. A latency also has a bar.
 
-use super::requests::Tally;
+use super::requests::{self, Tally};
 use figure::Measurement;
 use i18n::tr;
 use machine::Time;
@@ -25,9 +25,9 @@ pub enum Quantity {
 impl Quantity {
     fn measurement(self, tally: Tally) -> Measurement {
         match self {
-            Self::Failed => tally.share(tally.failed, tally.requests, tally.failure_rate),
+            Self::Failed => Measurement::count(tally.failed, tally.requests),
             Self::Latency(_) => tally.typical_read(),
-            Self::Stale => tally.share(tally.stale, tally.reads, tally.stale_rate),
+            Self::Stale => Measurement::count(tally.stale, tally.reads),
         }
     }
 
@@ -37,26 +37,16 @@ impl Quantity {
         let fail = tr!("after a share of requests" => "fail");
         let stale = tr!("after 1 of 3" => "stale");
         let (long, medium, short) = match self {
-            Self::Failed if !tally.is_weighted(requests) => (
+            Self::Failed => (
                 &*tr!("after 1 of 3" => "finished request fails" | "finished requests fail" % requests),
                 fail,
                 fail,
             ),
-            Self::Failed => (fail, fail, fail),
-            Self::Stale if !tally.is_weighted(reads) => (
+            Self::Stale => (
                 &*tr!("after 1 of 3" => "answered read is stale" | "answered reads are stale" % reads),
                 stale,
                 stale,
             ),
-            Self::Stale if tally.omits_many() && tally.stale > 0 => (
-                tr!("after a percentage" => "of answered reads are stale"),
-                tr!("after a percentage" => "stale answers"),
-                stale,
-            ),
-            Self::Stale => {
-                let unit = tr!("after a percentage" => "stale reads");
-                (unit, unit, stale)
-            }
             Self::Latency(_) if tally.median_fails => {
                 let unit = tr!("after the word failed" => "(typical read)");
                 (unit, unit, tr!("after the word failed" => "(median)"))
@@ -70,17 +60,20 @@ impl Quantity {
     }
 
     /// Returns the number, or a dash if no request has been counted, and the wordings of its unit,
-    /// longest first. Every wording has the qualifiers of the measurement.
+    /// longest first. During a partition, the longer wordings have the counts of its sides.
     pub fn texts(self, tally: Tally) -> (String, [String; 3]) {
-        let (measurement, units) = (self.measurement(tally), self.units(tally));
-        let Measurement::Value(_) = measurement else { return (measurement.to_string(), units) };
-        let (mut number, [long, medium, short]) = (String::new(), units);
-        let long = measurement.describe(|text| {
-            number = text;
-            long
-        });
-        let [medium, short] = [medium, short].map(|unit| measurement.describe_briefly(|_| unit));
-        (number, [long, medium, short])
+        let sides = match self {
+            Self::Failed if tally.failed > 0 => requests::Share::of_both(tally.failed_by_side),
+            Self::Stale if tally.stale > 0 => requests::Share::of_both(tally.stale_by_side),
+            Self::Failed | Self::Stale | Self::Latency(_) => None,
+        };
+        let [mut long, mut medium, short] = self.units(tally);
+        if let Some([minority, majority]) = sides {
+            long =
+                tr!("{unit} (minority side: {minority}, majority side: {majority})", unit = long);
+            medium = tr!("{unit} (minority: {minority})", unit = medium);
+        }
+        (self.measurement(tally).to_string(), [long, medium, short])
     }
 
     /// Draws the meter into `area`. The numbers of an `outdated` tally are pale. `earlier` is the
@@ -93,12 +86,12 @@ impl Quantity {
         outdated: bool,
         scene: &mut Scene,
     ) -> Option<String> {
-        let share = if self == Self::Failed { tally.failure_rate } else { tally.stale_rate };
+        let count = if self == Self::Failed { tally.failed } else { tally.stale };
         let color = match self {
             _ if outdated => Color::Muted,
             Self::Latency(_) if tally.median_fails => Color::Red,
             Self::Latency(_) => Color::Ink,
-            _ if share > 0.0 => Color::Red,
+            _ if count > 0 => Color::Red,
             _ => Color::Muted,
         };
         let height = if matches!(self, Self::Latency(_)) { BAR_HEIGHT } else { 0.0 };

@@ -224,15 +224,9 @@ fn confinement(report: &ClusterReport<'_>, request: &ClientOperation) -> Option<
 }
 
 fn narrate_request(causes: Causes<'_>, request: &ClientOperation, region: &str) -> Vec<Cue> {
-    let confinement = confinement(causes.report, request);
-    let opening = opening(causes, request, region, confinement);
+    let opening = opening(causes, request, region, confinement(causes.report, request));
     let Some(ended) = request.ended else { return vec![opening] };
     let opening = opening.until(ended);
-    let is_old = request.stale.is_some() || causes.report.newer_value(request).is_some();
-    if confinement.is_some() && !is_old && !has_failed(request) {
-        let text = sentences(&opening.text, tr!("The request succeeds."));
-        return vec![Cue { text, ..opening }.outcome()];
-    }
     let took = scene::number::duration(latency(request).as_us());
     let (kind, text, name) = match (request.op, request.outcome) {
         (Op::Read(_), Some(Outcome::Refused)) => (
@@ -259,16 +253,18 @@ fn narrate_request(causes: Causes<'_>, request: &ClientOperation, region: &str) 
             let text = tr!("The write from {region} is acknowledged after {took}.");
             (CueKind::WriteResult, text, tr!("request" => "write"))
         }
-        _ if request.stale.is_some() => {
+        (Op::Read(_), _) if request.stale.is_some() => {
             (CueKind::StaleRead, tr!("The read from {region} is stale."), tr!("stale read"))
         }
-        (_, outcome) => {
-            let text = match outcome {
-                _ if is_old => tr!("The read from {region} returns an old value after {took}."),
-                Some(Outcome::Read(_, 2..)) => {
-                    tr!("The read from {region} returns conflicting values after {took}.")
-                }
-                _ => tr!("The read from {region} returns a fresh value after {took}."),
+        (Op::Read(_), outcome) => {
+            let text = if causes.report.newer_value(request).is_some() {
+                tr!("The read from {region} returns an old value after {took}.")
+            } else if matches!(outcome, Some(Outcome::Read(_, 2..))) {
+                tr!("The read from {region} returns conflicting values after {took}.")
+            } else if text::found_empty(request) {
+                tr!("The read from {region} finds no value after {took}.")
+            } else {
+                tr!("The read from {region} returns a fresh value after {took}.")
             };
             (CueKind::ReadResult, text, tr!("request" => "read"))
         }

@@ -2,15 +2,17 @@
 //!
 //! The tree has one branch for requests that start during a partition, and one for requests that
 //! start on a healthy network. Each leaf shows a [`Tally`] of its branch.
+//!
+//! A client sends nothing while it waits, so the total under-represents the clients that a partition
+//! cuts off (coordinated omission). A tally therefore also counts the minority side alone.
 
 use super::random_faults::RandomFault;
 use figure::Measurement;
-use machine::{NodeId, Time};
+use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::Op;
-use sim::LossReason;
 use store_kit::client_median::client_median;
-use store_kit::cluster::param_groups::{Clients, Pace};
-use store_kit::cluster::{Circumstance, ClientOperation, Record};
+use store_kit::cluster::param_groups::Clients;
+use store_kit::cluster::{ClientOperation, Record};
 
 /// The index of the branch that requests take during a partition.
 pub const PARTITIONED: usize = 0;
@@ -88,18 +90,19 @@ impl Phases {
                 Op::Read(_) if op.stale.is_some() => Outcome::StaleRead,
                 Op::Read(_) => Outcome::FreshRead,
             };
-            let failure = record.request(op, ended).blamed().map(|(_, it)| it);
-            let circumstance = failure.map(|it| it.circumstance);
-            let is_unlucky =
-                matches!(circumstance, Some(Circumstance::Lost(_, LossReason::Random)));
-            let latency = if is_unlucky { Time::ZERO } else { ended - op.invoked };
+            let request = record.request(op, ended);
+            let failure = request.blamed().map(|(_, it)| it);
+            let (home, sides) =
+                (request.attempts().next()?.server, &record.connectivity_at(op.invoked).components);
+            let servers = sides.iter().copied().fold(NodeSet::default(), NodeSet::union).len();
             let partitioned = phase == Phase::Partitioned;
             let is_counted = phase != Phase::Recovering;
             is_counted.then_some(Request {
                 client: op.id.client,
                 ended,
-                latency,
+                latency: ended - op.invoked,
                 partitioned,
+                is_cut_off: sides.iter().any(|it| it.contains(home) && 2 * it.len() <= servers),
                 outcome,
                 fault: failure.and_then(|it| RandomFault::of(record, it)),
             })
@@ -122,11 +125,11 @@ enum Outcome {
 pub struct Request {
     client: NodeId,
     ended: Time,
-    /// Zero for a request that was lost at random, because those that it held up would not have
-    /// shared its outcome.
     latency: Time,
     /// True if the request started during a partition.
     partitioned: bool,
+    /// True if it started at a replica on a minority side.
+    is_cut_off: bool,
     outcome: Outcome,
     /// The random fault that made the request fail. Only results name it, so it is not encoded.
     fault: Option<RandomFault>,
@@ -135,18 +138,20 @@ pub struct Request {
 // The layout of the second integer of an encoded request.
 const OUTCOME_MASK: u64 = 0b0111;
 const PARTITIONED_FLAG: u64 = 0b1000;
-const CLIENT_SHIFT: u32 = 4;
+const CUT_OFF_FLAG: u64 = 0b1_0000;
+const CLIENT_SHIFT: u32 = 5;
 const LATENCY_SHIFT: u32 = CLIENT_SHIFT + u8::BITS;
 
 impl Request {
-    /// Converts the request to two integers. The second packs the latency, the client, one bit
+    /// Converts the request to two integers. The second packs the latency, the client, two bits
     /// for the partition and three bits for the outcome.
     pub fn encode(self) -> [u64; 2] {
-        let flag = if self.partitioned { PARTITIONED_FLAG } else { 0 };
+        let flags = (u64::from(self.partitioned) * PARTITIONED_FLAG)
+            | (u64::from(self.is_cut_off) * CUT_OFF_FLAG);
         let client = u64::from(self.client.0) << CLIENT_SHIFT;
         [
             self.ended.as_us(),
-            (self.latency.as_us() << LATENCY_SHIFT) | client | flag | self.outcome as u64,
+            (self.latency.as_us() << LATENCY_SHIFT) | client | flags | self.outcome as u64,
         ]
     }
 
@@ -159,9 +164,25 @@ impl Request {
             ended: Time::us(ended),
             latency: Time::us(packed >> LATENCY_SHIFT),
             partitioned: packed & PARTITIONED_FLAG != 0,
+            is_cut_off: packed & CUT_OFF_FLAG != 0,
             outcome: outcomes[(packed & OUTCOME_MASK) as usize],
             fault: None,
         }
+    }
+}
+
+/// The number of requests with some outcome, and the number of those that could have had it.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Share {
+    pub part: usize,
+    pub whole: usize,
+}
+
+impl Share {
+    /// Words the shares of the minority and of the majority side, if both sides have had requests.
+    pub fn of_both(sides: [Self; 2]) -> Option<[Measurement; 2]> {
+        let has_both = sides.iter().all(|side| side.whole > 0);
+        has_both.then(|| sides.map(|side| Measurement::count(side.part, side.whole)))
     }
 }
 
@@ -181,12 +202,10 @@ pub struct Tally {
     pub median_read: Option<Time>,
     /// True if the median read has failed.
     pub median_fails: bool,
-    /// The fraction of requests that failed, corrected for waiting clients.
-    pub failure_rate: f64,
-    /// The fraction of reads that were stale, corrected for waiting clients.
-    pub stale_rate: f64,
-    /// True if the requests are manual, so that they are only counted.
-    is_scripted: bool,
+    /// The failed requests on the minority side, and on the majority side.
+    pub failed_by_side: [Share; 2],
+    /// The stale reads on the minority side, and on the majority side.
+    pub stale_by_side: [Share; 2],
     /// The random faults behind the failed requests.
     pub fault: Option<RandomFault>,
 }
@@ -201,11 +220,19 @@ impl Tally {
     pub fn of(requests: &[Request], partitioned: bool, now: Time, clients: &Clients) -> Self {
         let counted =
             || requests.iter().filter(|it| it.partitioned == partitioned && it.ended <= now);
-        let reads =
-            || counted().filter(|it| matches!(it.outcome, Outcome::FreshRead | Outcome::StaleRead));
-        let failures = [Outcome::FailedWrite, Outcome::FailedRead];
-        let (requests, failed, failure_rate) = count(&mut counted(), &failures, clients);
-        let (reads, stale, stale_rate) = count(&mut reads(), &[Outcome::StaleRead], clients);
+        let (mut failed_by_side, mut stale_by_side) = <([Share; 2], [Share; 2])>::default();
+        for request in counted() {
+            let (side, outcome) = (usize::from(!request.is_cut_off), request.outcome);
+            let (failed, stale) = (&mut failed_by_side[side], &mut stale_by_side[side]);
+            failed.whole += 1;
+            failed.part +=
+                usize::from(matches!(outcome, Outcome::FailedWrite | Outcome::FailedRead));
+            stale.whole += usize::from(matches!(outcome, Outcome::FreshRead | Outcome::StaleRead));
+            stale.part += usize::from(outcome == Outcome::StaleRead);
+        }
+        let total =
+            |[first, second]: [Share; 2]| (first.part + second.part, first.whole + second.whole);
+        let ((failed, requests), (stale, reads)) = (total(failed_by_side), total(stale_by_side));
         let latencies = counted().filter_map(|it| match it.outcome {
             Outcome::FreshRead | Outcome::StaleRead => Some((it.latency, it.client.index())),
             Outcome::FailedRead => Some((NO_ANSWER, it.client.index())),
@@ -215,7 +242,6 @@ impl Tally {
         let median_fails = median == Some(NO_ANSWER);
         let median_read = if median_fails { Some(clients.timeout) } else { median };
         let median_read = median_read.filter(|_| reads > 0);
-        let is_scripted = clients.pace == Pace::Manual;
         Self {
             requests,
             failed,
@@ -223,15 +249,13 @@ impl Tally {
             stale,
             median_read,
             median_fails,
-            failure_rate,
-            stale_rate,
-            is_scripted,
+            failed_by_side,
+            stale_by_side,
             fault: counted().filter_map(|it| it.fault).reduce(RandomFault::and),
         }
     }
 
-    /// Returns true if so many requests have failed that the share of stale reads must say so.
-    /// Failed reads have no value, so faults can improve that share.
+    /// Returns true if so many requests have failed that the typical read must not stand for all.
     pub fn omits_many(self) -> bool {
         self.failed * 100 > self.requests * NEGLIGIBLE_PERCENT
     }
@@ -239,21 +263,6 @@ impl Tally {
     /// Returns true if there are requests, and none of them has succeeded.
     pub fn have_all_failed(self) -> bool {
         self.requests > 0 && self.failed == self.requests
-    }
-
-    /// Returns true if a share of `whole` requests is a weighted percentage, and not a count.
-    pub fn is_weighted(self, whole: usize) -> bool {
-        whole >= SAMPLE_MIN && !self.is_scripted
-    }
-
-    /// Returns `part` of `whole` requests as a count, or else as their weighted `rate`.
-    pub fn share(self, part: usize, whole: usize, rate: f64) -> Measurement {
-        match self.is_weighted(whole) {
-            // No weight can change a share of zero.
-            true if part == 0 => Measurement::share(0.0),
-            true => Measurement::share(rate).weighted_by_time(),
-            false => Measurement::count(part, whole),
-        }
     }
 
     /// Returns the latency of the typical read.
@@ -265,38 +274,3 @@ impl Tally {
         }
     }
 }
-
-/// Returns the number of requests, the number that had one of `outcomes`, and their fraction.
-///
-/// A client sends nothing while it waits, so a plain fraction would under-represent the clients and
-/// the periods that a fault hits hardest (coordinated omission). A request therefore also stands for
-/// those that it has held up, and all clients have the same weight. Manual requests and a small
-/// sample are only counted.
-fn count(
-    requests: &mut dyn Iterator<Item = &Request>,
-    outcomes: &[Outcome],
-    clients: &Clients,
-) -> (usize, usize, f64) {
-    let per_second = clients.rate as f64 / params::rate(1) as f64;
-    let (mut part, mut whole, mut weights) = (0, 0, Vec::<[f64; 2]>::new());
-    for request in requests {
-        let (client, weight) =
-            (request.client.index(), 1.0 + request.latency.as_s_f64() * per_second);
-        weights.resize(weights.len().max(client + 1), [0.0; 2]);
-        if outcomes.contains(&request.outcome) {
-            part += 1;
-            weights[client][0] += weight;
-        }
-        whole += 1;
-        weights[client][1] += weight;
-    }
-    if whole < SAMPLE_MIN || clients.pace == Pace::Manual {
-        return (whole, part, part as f64 / whole.max(1) as f64);
-    }
-    weights.retain(|[_, whole]| *whole > 0.0);
-    let sum: f64 = weights.iter().map(|[part, whole]| part / whole).sum();
-    (whole, part, sum / weights.len() as f64)
-}
-
-/// The least number of requests from which a percentage is derived.
-const SAMPLE_MIN: usize = 10;

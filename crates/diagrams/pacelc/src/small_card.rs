@@ -1,7 +1,7 @@
 //! Draws a leaf that shows only its outcome: one that is not chosen, or any leaf of the summary.
 
 use super::annotations::duration;
-use super::class::{PA_EC, PC_EC};
+use super::class::{PA_EC, PA_EL, PC_EC, PC_EL};
 use super::layout::typography;
 use super::leaf::{self, Card};
 use super::meter::Quantity;
@@ -110,7 +110,7 @@ pub fn draw_outcome(
             let explained = took.as_ref().filter(|_| is_generic).map(|time| match card.class {
                 PC_EC => tr!("{time} via leader"),
                 PA_EC => tr!("{time} via quorum"),
-                _ => time.clone(),
+                PC_EL | PA_EL => time.clone(),
             });
             let details: Vec<&str> = explained.iter().chain(&took).map(String::as_str).collect();
             draw_result(area, (&long, &details), style.color(color), scene);

@@ -166,6 +166,15 @@ impl Outcome for QuorumOutcome<'_> {
         Some((read.ended? - read.invoked).as_s_f64())
     }
 
+    fn property(&self) -> Option<&'static str> {
+        match self.finding {
+            Finding::Store => self.store.property(),
+            Finding::Forged(_) => Some(NOTHING_FORGED.id),
+            // These results tell whether a read has missed a write.
+            Finding::Missed(_) | Finding::Fresh(..) => Some("linearizable"),
+        }
+    }
+
     fn headline(&self) -> Headline {
         let report = &self.at.report;
         report.unless_forgery_untested(match self.finding {

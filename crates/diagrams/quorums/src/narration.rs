@@ -24,7 +24,12 @@ pub fn narrate(params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> V
     let (n, r, w) = (settings.replicas, settings.read_quorum, settings.write_quorum);
     let introduction = match settings.system {
         QuorumKind::Counts => tr!("Writes need {w} of the {n} replicas, and reads need {r}."),
-        _ => tr!("Each request needs a quorum of the {n} replicas."),
+        QuorumKind::Grid => tr!("Each request needs a row and a column of the {n} replicas."),
+        QuorumKind::Groups => {
+            tr!("Each request needs a majority in two of the three groups.").into()
+        }
+        QuorumKind::Masking => tr!("Each request needs a Byzantine quorum of the {n} replicas."),
+        QuorumKind::Custom => tr!("Each request needs one of your quorums of the {n} replicas."),
     };
     let replicas = NodeSet::first(report.servers()).iter().map(|it| report.actor(it));
     let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, introduction).about(replicas)];
@@ -116,7 +121,7 @@ pub fn crash_remark(
     let at = operation.ended.filter(|ended| has_crashes && operation.answered_by(*ended))?;
     let delay = || crash_remarks::delay(report, operation);
     Some(match crash_remarks::crashed_by(report, at) {
-        None => crash_remarks::before_first_crash(report),
+        None => crash_remarks::before_first_crash(),
         Some(names) => {
             delay().unwrap_or_else(|| tr!("Earlier, {names} crashed, but a quorum still answered."))
         }

@@ -296,7 +296,7 @@ fn region_labels(
     };
     let size = match context.params.values.system {
         QuorumKind::Counts => format!("{letter} = {needed}"),
-        _ => tr!(
+        QuorumKind::Grid | QuorumKind::Groups | QuorumKind::Masking | QuorumKind::Custom => tr!(
             "{part} of {total}",
             part = quorum.members.len(),
             total = context.params.values.replicas
@@ -331,7 +331,9 @@ pub fn rule(params: &Params) -> Option<(String, usize)> {
     };
     let text = match settings.system {
         QuorumKind::Counts => tr!("R + W {relation} N: {r} + {w} {relation} {n}"),
-        _ => tr!("Smallest overlap: {shared} of the {n} replicas"),
+        QuorumKind::Grid | QuorumKind::Groups | QuorumKind::Masking | QuorumKind::Custom => {
+            tr!("Smallest overlap: {shared} of the {n} replicas")
+        }
     };
     Some((text, shared))
 }

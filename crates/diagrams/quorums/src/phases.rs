@@ -85,7 +85,9 @@ fn sentence(
     all: &[&LoggedMessage],
 ) -> Option<String> {
     let name = report.name(message.from);
-    let together = all.iter().filter(|it| (it.from, it.sent) == (message.from, message.sent));
+    // With a write quorum of one, the answer to the client leaves together with the copies.
+    let phase = |it: &LoggedMessage| (it.from, it.sent, it.purpose);
+    let together = all.iter().filter(|it| phase(it) == phase(message));
     let receivers: NodeSet = together.map(|it| it.to).collect();
     let queried = queried_after(message, all);
     Some(match (message.purpose, is_write(request)) {

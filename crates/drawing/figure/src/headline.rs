@@ -108,6 +108,12 @@ impl Headline {
         }
     }
 
+    /// Returns the id of the verdict that the result reports as holding or violated.
+    #[must_use]
+    pub fn checked_property(&self) -> Option<&'static str> {
+        self.verdict.filter(|_| matches!(self.tone, Tone::Holds | Tone::Violated))
+    }
+
     /// Refers to the verdict that explains the result in full.
     #[must_use]
     pub fn explained_by(self, verdict: &'static str) -> Self {

@@ -25,7 +25,6 @@ pub struct MeasuredValue {
     quantity: Quantity,
     precision: Precision,
     retries: usize,
-    is_weighted: bool,
     is_noisy: bool,
 }
 
@@ -47,13 +46,7 @@ enum Precision {
 impl Measurement {
     fn of(quantity: Quantity) -> Self {
         let precision = Precision::Measured;
-        Self::Value(MeasuredValue {
-            quantity,
-            precision,
-            retries: 0,
-            is_weighted: false,
-            is_noisy: false,
-        })
+        Self::Value(MeasuredValue { quantity, precision, retries: 0, is_noisy: false })
     }
 
     /// Returns a duration, such as `38 ms`. Its position is computed from milliseconds.
@@ -68,7 +61,7 @@ impl Measurement {
         Self::of(Quantity::Share(share))
     }
 
-    /// Returns a share of a small sample, such as `1 of 3`. An empty sample is unfinished.
+    /// Returns a counted share, such as `1 of 3`. An empty sample is unfinished.
     #[must_use]
     pub fn count(part: usize, whole: usize) -> Self {
         if whole == 0 { Self::Unfinished } else { Self::of(Quantity::Count { part, whole }) }
@@ -105,13 +98,6 @@ impl Measurement {
         self.qualified(|value| value.retries = retries)
     }
 
-    /// Marks a value as weighted: `28 % (weighted by time)`. A request counts for the time that it
-    /// takes from its client, and all clients count equally.
-    #[must_use]
-    pub fn weighted_by_time(self) -> Self {
-        self.qualified(|value| value.is_weighted = true)
-    }
-
     /// Marks a value as too noisy to rank, if `is_noisy`: `38 ms in these runs`.
     #[must_use]
     pub fn noisy_if(self, is_noisy: bool) -> Self {
@@ -131,7 +117,7 @@ impl Measurement {
     }
 
     /// Returns the measurement as text. `phrase` puts a value into words, which its qualifiers
-    /// follow: `28 % fail (weighted by time)`.
+    /// follow: `38 ms per read in these runs`.
     #[must_use]
     pub fn describe(self, phrase: impl FnOnce(String) -> String) -> String {
         match self {
@@ -139,14 +125,6 @@ impl Measurement {
             Self::Failed => tr!("failed").to_owned(),
             Self::Unfinished => "\u{2013}".to_owned(),
         }
-    }
-
-    /// Like [`Self::describe`], but with a weighting in fewer words: `28 % fail (by time)`.
-    #[must_use]
-    pub fn describe_briefly(self, phrase: impl FnOnce(String) -> String) -> String {
-        let Self::Value(measured) = self else { return self.describe(phrase) };
-        let value = Self::Value(MeasuredValue { is_weighted: false, ..measured }).describe(phrase);
-        if measured.is_weighted { tr!("{value} (by time)") } else { value }
     }
 }
 
@@ -176,10 +154,7 @@ impl MeasuredValue {
         if self.retries > 0 {
             value = tr!("{value}, {count} retry" | "{value}, {count} retries" % self.retries);
         }
-        if self.is_noisy {
-            value = tr!("{value} in these runs");
-        }
-        if self.is_weighted { tr!("{value} (weighted by time)") } else { value }
+        if self.is_noisy { tr!("{value} in these runs") } else { value }
     }
 }
 
@@ -203,9 +178,8 @@ mod tests {
         assert_eq!(time.with_retries(2).to_string(), "1.2 s, 2 retries");
         assert_eq!(time.predicted().to_string(), "~1.2 s");
         assert_eq!(time.at_least().noisy_if(true).to_string(), "≥ 1.2 s in these runs");
-        let share = Measurement::share(0.284).weighted_by_time();
-        assert_eq!(share.describe(|it| format!("{it} fail")), "28 % fail (weighted by time)");
-        assert_eq!(share.describe_briefly(|it| it), "28 % (by time)");
+        let share = Measurement::share(0.284).noisy_if(true);
+        assert_eq!(share.describe(|it| format!("{it} fail")), "28 % fail in these runs");
         assert_eq!(Measurement::share(0.004).to_string(), "< 1 %");
         assert_eq!(Measurement::Failed.predicted().to_string(), "failed");
     }

@@ -27,6 +27,11 @@ pub trait Outcome {
     fn magnitude(&self) -> Option<f64> {
         None
     }
+    /// Returns the id of the verdict on the property that the result is about, unless the result is
+    /// only a measurement. "Why?" reports this property for the runs without a fault.
+    fn property(&self) -> Option<&'static str> {
+        self.headline().checked_property()
+    }
     /// Returns the main result.
     fn headline(&self) -> Headline;
     /// Returns the time at which the picture shows the finding completely, unless the finding is

@@ -37,15 +37,7 @@ pub fn delay(report: &ClusterReport<'_>, request: &ClientOperation) -> Option<St
     })
 }
 
-/// Returns the remark for a run with random crashes, before the first of them. It names a crash
-/// that is still to come, because the playhead can rest just before that crash's mark.
-pub fn before_first_crash(report: &ClusterReport<'_>) -> String {
-    let outages = report.record.outages(report.now);
-    match outages.iter().find(|it| it.is_crash && it.node.index() < report.servers()) {
-        Some(first) => {
-            let name = report.name(first.node);
-            tr!("The first crash comes after this answer: {name} is still up.")
-        }
-        None => tr!("Crashes come at random times, and none has happened yet.").to_owned(),
-    }
+/// Returns the remark for a run with random crashes, before the first of them.
+pub fn before_first_crash() -> String {
+    tr!("Crashes come at random times, and none has happened yet.").to_owned()
 }

@@ -72,8 +72,8 @@ fn a_partition_on_the_latency_map_replays_the_read() {
     let mut figure = crate::latency::start_with_levels();
     press(&mut figure, ActionId::Partition);
     assert_eq!(figure.report().headline.title, "Your read fails");
-    let failure = "The linearizable read fails after 1.2 s. The retry failed too. C did not know \
-                   of a leader. Its side of the partition (C) is not a majority.";
+    let failure = "The linearizable read fails after 1.2 s. 3 attempts failed: blocked by the \
+                   partition (2) and no leader (1).";
     assert_eq!(caption(&figure), failure);
     for view in ["curve", "map"] {
         assert!(!picture(&mut figure, view).contains("295 ms"), "{view}");
@@ -224,9 +224,9 @@ fn a_crash_that_prevents_or_ends_the_pause_is_explained() {
 }
 
 #[test]
-fn a_caption_before_the_first_crash_names_that_crash() {
+fn a_caption_before_the_first_crash_does_not_forecast_it() {
     let text = caption(&after_change("quorums", "crash", "30"));
-    assert!(text.ends_with("The first crash comes after this answer: E is still up."), "{text}");
+    assert!(text.ends_with("Crashes come at random times, and none has happened yet."), "{text}");
 }
 
 #[test]

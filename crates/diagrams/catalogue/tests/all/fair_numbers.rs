@@ -51,7 +51,7 @@ fn a_card_names_both_choices_and_claims_no_more_than_its_numbers() {
         ("store=leader&lead=iad", ["Partly available (PA/EC)", "Consistent (PA/EC)"]),
         (
             "loss=30%&jitter=0%&rate=8&reads=85%&keys=1&pace=rate",
-            ["stale answers (by time)", "per typical read"],
+            ["(minority: ", "per typical read"],
         ),
     ] {
         let tree = picture(&mut measured(&format!("pacelc?{query}&panes=pa,pc,el,ec")), "tree");

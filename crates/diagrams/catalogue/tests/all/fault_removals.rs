@@ -46,6 +46,23 @@ fn a_disk_loss_is_named_instead_of_its_crash() {
 }
 
 #[test]
+fn a_removal_reports_the_property_of_the_result() {
+    let answered = "Every finished request that reached a live replica was answered in time";
+    for (link, expected) in [
+        ("cap?v=2&example=three-replicas&mode=cp", answered),
+        ("pacelc?v=2&example=same-write", answered),
+        ("modes?v=2&example=silence", answered),
+        ("quorums?r=5&pace=manual&ev=xE@0.1,ic1-0@0.5", answered),
+        ("cap?v=2&example=three-replicas", "No read was stale."),
+        ("pacelc?v=2&example=same-write&p=available", "No read was stale."),
+    ] {
+        let report = report_of(&run(link));
+        let (_, result) = report.removals[0].text.split_once(": ").expect("a result");
+        assert!(result.starts_with(expected), "{link}: {result}");
+    }
+}
+
+#[test]
 fn each_kind_of_fault_is_found() {
     for (link, fault) in [
         ("partitions?kind=healthy&det=fixed&len=4s&ev=gA-1000@2", "clock-change"),
@@ -239,9 +256,13 @@ fn in_every_opening_a_removal_links_to_the_result_that_it_names() {
         finish(&mut figure);
         figure.seek(opened_at);
         for removal in report_of(&figure).removals {
-            let result = result_at(&removal.link);
+            let mut linked = open(&removal.link);
+            while linked.work(10_000) || linked.work_auxiliary(10_000) {}
+            let (result, verdicts) = (linked.report().headline, linked.verdicts_at(linked.now()));
             let title = result.lines().0;
-            if !removal.text.contains(title) || title == figure.report().headline.lines().0 {
+            let is_named = removal.text.contains(title)
+                || verdicts.iter().any(|it| removal.text.contains(&it.explanation));
+            if !is_named || title == figure.report().headline.lines().0 {
                 problems.push(format!("{removal:?} opens with {title:?}"));
             }
         }

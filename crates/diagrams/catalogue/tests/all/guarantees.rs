@@ -302,7 +302,7 @@ fn a_phone_has_a_lane_for_each_changed_guarantee_and_one_line_for_the_others() {
             "idempotence",
             "2 of 6",
         ),
-        ("parallel", &["availability"], "idempotence", "2 of 3"),
+        ("parallel", &["order", "recency", "scope", "availability"], "idempotence", "2 of 6"),
         ("local", &[], "order", "6 of 6"),
     ] {
         let mut figure = run(example_query(example));
@@ -460,7 +460,7 @@ fn a_weaker_store_never_seems_to_keep_more_guarantees() {
         <[u32; 2]>::try_from(counts).expect(&title)
     };
     let ([strong, lanes], [weak, weak_lanes]) = (survivors("strong"), survivors("eventual"));
-    assert!(weak <= strong && weak_lanes < lanes, "{weak} of {weak_lanes}, {strong} of {lanes}");
+    assert!(weak <= strong && weak_lanes == lanes, "{weak} of {weak_lanes}, {strong} of {lanes}");
 }
 
 #[test]

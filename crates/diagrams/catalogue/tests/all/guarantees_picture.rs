@@ -112,12 +112,19 @@ fn the_table_has_the_values_and_the_stale_read() {
 }
 
 #[test]
-fn the_result_counts_only_the_guarantees_that_the_store_offers() {
-    for (store, offered) in [("strong", 6), ("causal", 5), ("eventual", 3)] {
+fn a_store_that_promises_less_does_not_look_better() {
+    for (store, missing) in [("strong", 0), ("causal", 1), ("eventual", 3)] {
         let mut figure = opening(ID);
         figure.adjust("store", store);
         finish(&mut figure);
-        assert_eq!(figure.report().headline.title, format!("2 of {offered} guarantees survive"));
+        let result = figure.report().headline;
+        assert_eq!(
+            (&*result.title, result.tone),
+            ("2 of 6 guarantees survive", figure::Tone::Violated)
+        );
+        let picture =
+            crate::agreeing_texts::picture(&mut figure, catalogue::guarantees::ENTRY.views[0].id);
+        assert_eq!(picture.matches("never promised").count(), missing, "{store}: {picture}");
     }
 }
 
@@ -179,7 +186,7 @@ fn a_service_that_is_drawn_as_crashed_names_its_replica() {
 }
 
 #[test]
-fn nothing_mentions_a_guarantee_that_no_store_offers() {
+fn only_its_empty_lane_mentions_a_guarantee_that_no_store_offers() {
     for (store, absent) in [("strong", "visibility"), ("eventual", "recency")] {
         let mut figure = after_change(ID, "store", store);
         let mut texts = figure.text_alternative().rows.concat();
@@ -189,6 +196,8 @@ fn nothing_mentions_a_guarantee_that_no_store_offers() {
             texts.extend(main_texts(&mut figure));
             texts.extend(draw(&mut figure, 0, SIZES[0]).hits.into_iter().map(|hit| hit.label));
         }
+        let is_empty_lane = |text: &str| ["Recency", "Recency: never promised"].contains(&text);
+        texts.retain(|text| !is_empty_lane(text));
         assert!(!texts.join(" ").to_lowercase().contains(absent), "{store}: {texts:?}");
     }
 }

@@ -226,7 +226,7 @@ fn too_little_evidence_blocks_the_action_only_with_the_mechanism() {
             "A voted despite its newer log | taken anyway",
             "A refuses its vote | blocked",
         ),
-        ("membership", "taken anyway. C will remove A", "blocked. C cannot"),
+        ("membership", "taken anyway. C starts to remove A", "blocked. C cannot"),
     ] {
         let example = lessons::of(ENTRY.id).examples.iter().find(|it| it.id == id).expect(id);
         let shown = attempts_at(&example.link, example.at.as_us() / 1_000);

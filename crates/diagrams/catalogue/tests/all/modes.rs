@@ -332,10 +332,10 @@ fn a_stale_read_from_fallback_replicas_does_not_blame_the_write() {
 }
 
 #[test]
-fn a_recovery_names_the_write_that_its_messages_bring() {
+fn a_recovery_shows_the_copies_of_the_missed_write_without_a_forecast() {
     let cues = run(five_replicas()).narration().cues;
     let cue = cues.iter().find(|cue| cue.kind.id() == "recovery").expect("a recovery");
-    assert_eq!(cue.text, "D and E start recovery. C will send x = 2.");
+    assert_eq!(cue.text, "D and E hear a majority, and start recovery.");
     assert_eq!(cue.key_messages.len(), 2);
 }
 

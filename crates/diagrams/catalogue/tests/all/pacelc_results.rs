@@ -50,31 +50,41 @@ fn only_a_pa_store_is_called_pa_when_its_requests_fail() {
     assert!(reason(&pa).contains("PA does not promise"));
 }
 
+/// Returns the failed and the begun requests of the minority side, and then those of the majority side.
+fn failures_by_side(figure: &Figure) -> [usize; 4] {
+    let sentence = figure.report().headline.sentence;
+    let counts = sentence.strip_prefix("Failures in the partition: ").expect(&sentence);
+    let mut numbers = counts.split(' ').filter_map(|word| word.parse().ok());
+    std::array::from_fn(|_| numbers.next().expect(&sentence))
+}
+
 #[test]
-fn the_share_of_failures_is_that_of_the_cut_off_clients_at_every_latency() {
+fn only_the_cut_off_clients_fail_at_every_latency() {
     for seed in 1..=4 {
         for scale in [25, 100, 200, 400] {
             let link = format!("pacelc?rate=8&keys=1&scale={scale}&seed={seed}");
             let mut figure = run(&link);
             figure.seek(Time::ms(7_900));
-            let sentence = figure.report().headline.sentence;
+            // Each of the two cut-off clients may still be waiting for one answer.
+            let counts @ [failed, begun, majority_failed, _] = failures_by_side(&figure);
             assert!(
-                sentence.contains("requests failed (time-weighted 40 %)"),
-                "{link}: {sentence}"
+                failed > 0 && failed + 2 >= begun && majority_failed == 0,
+                "{link}: {counts:?}"
             );
         }
     }
 }
 
 #[test]
-fn more_loss_and_more_crashes_make_no_fewer_requests_fail_in_the_opening() {
+fn loss_and_crashes_cure_no_failure_on_the_minority_side_and_add_some_on_the_other() {
     for (id, values) in [("loss", ["5%", "25%", "50%"]), ("crash", ["10", "30", "60"])] {
         let shares = values.map(|value| {
-            let sentence = steady_after(id, value).report().headline.sentence;
-            let share = sentence.split_once(" %").and_then(|(start, _)| start.rsplit(' ').next());
-            share.and_then(|it| it.parse::<u32>().ok()).expect(&sentence)
+            let [failed, begun, majority_failed, majority_begun] =
+                failures_by_side(&steady_after(id, value));
+            assert!(failed > 0 && failed + 2 >= begun, "{id}={value}: {failed} of {begun}");
+            100 * majority_failed / majority_begun
         });
-        assert!(shares.is_sorted() && shares[0] >= 40 && shares[2] > 40, "{id}: {shares:?}");
+        assert!(shares[1..].iter().all(|share| *share > shares[0]), "{id}: {shares:?}");
     }
 }
 
@@ -174,11 +184,9 @@ fn the_result_counts_the_requests_of_the_history() {
         }
         figure.seek(now);
         let sentence = figure.report().headline.sentence;
-        let expected = format!("{failed} of {begun} requests failed (time-weighted");
-        assert!(
-            sentence.contains(&expected) && sentence.contains("a typical"),
-            "{expected}: {sentence}"
-        );
+        let [minority_failed, minority, majority_failed, majority] = failures_by_side(&figure);
+        assert_eq!((minority_failed + majority_failed, minority + majority), (failed, begun));
+        assert!(sentence.contains("a typical"), "{sentence}");
     }
 }
 
@@ -225,7 +233,7 @@ fn a_typical_read_that_fails_has_no_duration_in_the_result() {
     let mut figure = steady_after("loss", "42%");
     let sentence = figure.report().headline.sentence;
     assert!(
-        sentence.starts_with("During the partition") && !sentence.contains("took"),
+        sentence.starts_with("Failures in the partition") && !sentence.contains("took"),
         "{sentence}"
     );
     let tree = picture(&mut figure, "tree");

@@ -125,6 +125,11 @@ fn the_result_of_modes_says_what_the_replica_did_with_its_requests() {
                 let mut losses = Past(&events).of_kind(Lost);
                 has(false, true) && losses.any(|it| says(it, &["refused"]))
             }
+            "It kept answering, and returned a stale value." => {
+                let is_stale = |it: &figure::Cue| it.kind.id() == "stale-read";
+                figure.narration().cues.iter().any(is_stale)
+                    && responses.clone().any(|it| says(it, &["read "]))
+            }
             "It kept accepting requests in degraded mode." => has(false, false),
             _ => effect == "Only then did it enter degraded mode.",
         };
@@ -134,7 +139,7 @@ fn the_result_of_modes_says_what_the_replica_did_with_its_requests() {
         }
         seen.insert(effect.to_owned());
     }
-    assert_eq!(seen.len(), 5, "{seen:?}");
+    assert_eq!(seen.len(), 6, "{seen:?}");
 }
 
 #[test]

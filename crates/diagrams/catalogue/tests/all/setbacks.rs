@@ -120,6 +120,20 @@ fn a_mechanism_that_blocks_a_request_keeps_its_lesson() {
 }
 
 #[test]
+fn a_failed_request_leads_the_result_instead_of_looking_like_a_cure() {
+    let lossy = "cap?v=2&example=three-replicas&loss=50%&len=7.154s&ev=pC@2.029,ic1-1@2.129,ic2-0@4.275,h@6.354";
+    for (link, title, sentence) in [
+        (lossy, "A request got no answer", "write timed out"),
+        ("modes?v=2&example=silence", "A request was refused", "refused a request"),
+        ("modes?v=2&example=silence&mode=ap", "A read was stale", "returned a stale value"),
+    ] {
+        let result = run(link).report().headline;
+        assert_eq!((result.lines().0, result_problem(&result)), (title, None), "{link}");
+        assert!(result.sentence.contains(sentence), "{link}: {}", result.sentence);
+    }
+}
+
+#[test]
 fn a_setback_replaces_a_tick_or_a_missing_result() {
     let lww = "cap?merge=lww&nodes=2&r=1&w=1&clients=2&pace=manual&part=none&ev=pB@0.9,ic1-1@1,ic2-1@1.1,h@1.2";
     for (link, title) in [

@@ -18,6 +18,7 @@ mod requests;
 mod rule;
 mod run;
 pub mod starts;
+mod stores;
 
 use self::checker::Checker;
 use crate::helpers::{assert_none, entry, selected};
@@ -28,7 +29,17 @@ const RUNS: u32 = 570;
 const UNCOVERED_MAX: usize = 30;
 
 /// Runs in which the usual sentence would be false.
-const HARD_CASES: [&str; 12] = [
+const HARD_CASES: [&str; 17] = [
+    // A gets the first attempt, and is down for the last.
+    "guarantees?v=2&example=three-services&lat=93ms&loss=10%&crash=8&len=4.192s\
+     &ev=ic1-1@0.632,ic2-0@0.965,ic1-1@1.414,ic2-0@2.492",
+    // The answer to the client leaves together with the six copies.
+    "quorums?v=2&example=two-quorums&n=7&r=2&w=1",
+    // The read finds no value.
+    "pacelc?v=2&loss=4%&db=postgres",
+    // Each side of the partition has its own stale reads, or its own failures.
+    "pacelc?v=2&db=riak",
+    "pacelc?v=2&db=etcd",
     // C's confirmation has arrived, so E waits only for B and D.
     "quorums?v=1&wb=never&clients=2&pace=manual&stored=on&filled=on&jitter=15%&thrifty=on\
      &timeout=2200ms&tries=10&len=5s&seed=143&ev=ic2-1@0.4,ic1-0@1&panes=stage&loss=46%&w=4\

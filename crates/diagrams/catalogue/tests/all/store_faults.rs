@@ -26,9 +26,13 @@ fn the_summary_has_the_titles_and_the_qualifiers_of_the_leaves() {
     finish(&mut figure);
     figure.seek(Time::ms(76_150));
     let summary = texts(&mut figure, "tree");
-    for text in
-        ["Partly available (PA)", "Bounded staleness (PC)", "28 % fail (", "28 % stale", "by time)"]
-    {
+    for text in [
+        "Partly available (PA)",
+        "Bounded staleness (PC)",
+        "122 of 896 stale",
+        "(minority: 56 of 77)",
+        "29 of 1104 fail",
+    ] {
         assert!(summary.contains(text), "{text}: {summary}");
     }
 }
@@ -78,9 +82,9 @@ fn the_result_does_not_deny_the_read_of_the_branch_without_a_partition() {
 }
 
 #[test]
-fn a_weighted_share_names_its_weights_and_the_result_has_the_failures_of_both_branches() {
+fn the_result_has_the_failures_of_both_branches() {
     let text = result(&run(&format!("{PACELC}&db=etcd&crash=17")));
-    assert!(text.contains("(2 of 52, time-weighted 49 %) and during one ("), "{text}");
+    assert!(text.contains("(2 of 52) and during one ("), "{text}");
 }
 
 #[test]

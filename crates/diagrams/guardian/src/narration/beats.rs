@@ -122,7 +122,13 @@ impl<'a> NarratedRun<'a> {
                 have = attempt.count(at),
                 servers = self.report.servers(),
             ),
-            _ => tr!("Without the mechanism, {name} acts on too little evidence."),
+            Act::Answer(_) => tr!("Without the mechanism, {name} answers on too little evidence."),
+            Act::Lead(_) => tr!("Without the mechanism, {name} is elected on too little evidence."),
+            Act::Commit(_) => tr!("Without the mechanism, {name} commits on too little evidence."),
+            Act::Apply(..) => tr!("Without the mechanism, {name} applies a write unchecked."),
+            Act::Decide => tr!("Without the mechanism, {name} decides on too little evidence."),
+            Act::Store(..) => tr!("Without the mechanism, {name} stores an update unchecked."),
+            Act::Change(_) => tr!("Without the mechanism, {name} allows a change unchecked."),
         };
         let cue = self.cue(CueKind::Threat, at, text, attempt.actor);
         Some(cue.named(tr!("unsafe action")))

@@ -3,10 +3,9 @@
 use figure::{Cue, CueKind, KeyMessage};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
-use protocols::store::client::Op;
 use protocols::store::modes::Mode;
 use sim::LossReason;
-use store_kit::cluster::{ClientOperation, ClusterReport, LoggedMessage, Purpose, text};
+use store_kit::cluster::{ClientOperation, ClusterReport, LoggedMessage, Purpose};
 
 /// Returns the first heartbeat that travels within a period and that `is_key` accepts.
 fn heartbeat(
@@ -43,9 +42,6 @@ pub fn heal(report: &ClusterReport<'_>, mut cue: Cue, until: Time, changes: &mut
     let is_effect = |it: &&mut Cue| it.kind == CueKind::Recovery && period.contains(&it.at);
     let Some(recovery) = changes.iter_mut().find(is_effect) else { return cue };
     *recovery = recovery.clone().showing(std::mem::take(&mut cue.key_messages));
-    if let Some(text) = describe_copies(report, recovery) {
-        recovery.text = text;
-    }
     let change = report.mode_changes().find(|it| it.2 == Mode::Recovery && period.contains(&it.0));
     let decisive = change.and_then(|(at, server, ..)| {
         heartbeat(report, (cue.at, at), &|it| {
@@ -53,29 +49,6 @@ pub fn heal(report: &ClusterReport<'_>, mut cue: Cue, until: Time, changes: &mut
         })
     });
     Cue { text: tr!("The partition heals.").to_owned(), ..cue }.showing(decisive)
-}
-
-/// Words a recovery in which one peer sends the same missed write to all recovering replicas.
-fn describe_copies(report: &ClusterReport<'_>, recovery: &Cue) -> Option<String> {
-    let sent = report.record.messages.sent_during(recovery.at, recovery.until).iter();
-    let mut copies = sent
-        .filter(|it| it.key_message().is_some_and(|key| recovery.key_messages.contains(&key)))
-        .peekable();
-    let first = *copies.peek()?;
-    let same = copies.filter(|it| (it.from, it.purpose) == (first.from, first.purpose));
-    let receivers: NodeSet =
-        same.map(|it| it.to).filter(|id| recovery.actors.contains(&report.actor(*id))).collect();
-    let value = report.operations().iter().find_map(|it| match it.op {
-        Op::Write(key, value) if first.purpose.value() == Some(value) => {
-            Some(text::assignment(key, value))
-        }
-        _ => None,
-    })?;
-    let (names, peer, count) = (report.group(receivers), report.name(first.from), receivers.len());
-    (count == recovery.actors.len()).then(|| {
-        tr!("{names} starts recovery. {peer} will send {value}."
-            | "{names} start recovery. {peer} will send {value}." % count)
-    })
 }
 
 /// Returns the key messages of a request. A successful request does without its acknowledgements

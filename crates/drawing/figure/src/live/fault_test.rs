@@ -20,7 +20,7 @@ use super::instance::Instance;
 use super::stretch::end_of;
 use crate::fault::{Fault, FaultSetting, inputs_without, names_message};
 use crate::names::Names;
-use crate::{Entry, Headline, OutcomeKind, Tone};
+use crate::{Entry, Headline, OutcomeKind, Tone, Verdict};
 use machine::Time;
 use params::Kind;
 use sim::NodeNames;
@@ -53,6 +53,8 @@ pub struct FaultTest {
     kind: ResultKind,
     /// The words for that result.
     headline: Headline,
+    /// The id of the verdict on the property that the result is about.
+    property: Option<&'static str>,
     /// The magnitude of that result, if it has one that lasts until the horizon.
     magnitude: Option<f64>,
     /// False if the result comes from many auxiliary runs, which are too costly to repeat.
@@ -112,6 +114,8 @@ struct RunResult {
     /// failure behind a graver one.
     is_hit: bool,
     headline: Headline,
+    /// The verdict on the property in question, if the result is about something else.
+    verdict: Option<Verdict>,
     at: Time,
 }
 
@@ -192,6 +196,7 @@ impl Figure {
             asked_at: now,
             kind: kind_at(&*self.instance, now),
             headline,
+            property: outcome.property(),
             magnitude: outcome.magnitude(),
             is_repeatable: true,
             horizon: now,
@@ -335,8 +340,17 @@ impl FaultTest {
         // The numbers of a similar result are comparable only at the time at which the reader asked.
         let times = [is_hit.then(|| self.asked_at.min(last)), resting_time(run, last)];
         let at = times.into_iter().flatten().find(|at| kind_at(run, *at) == kind).unwrap_or(last);
+        let own = run.outcome(at).property();
+        let verdict = self.property.filter(|id| !is_hit && own != Some(id)).and_then(|id| {
+            let account = run.account(last);
+            account.verdicts().into_iter().chain(account.merged_verdicts()).find(|it| it.id == id)
+        });
+        // A result without any property explains better than a verdict that was not tested.
+        let verdict = verdict.filter(|it| !it.waiting || own.is_some());
+        // A verdict covers the whole period that was compared.
+        let at = if verdict.is_some() { last } else { at };
         let headline = run.outcome(at).headline();
-        variant.result = Some(RunResult { kind, is_hit, headline, at });
+        variant.result = Some(RunResult { kind, is_hit, headline, verdict, at });
     }
 
     /// Chooses the time at which the runs are compared. Events come sooner or later in other runs, so

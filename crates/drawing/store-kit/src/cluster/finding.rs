@@ -96,6 +96,15 @@ impl StoreFinding {
         }
     }
 
+    /// Returns the id of the verdict on the property that the finding is about.
+    pub fn property(self) -> Option<&'static str> {
+        match self {
+            Self::NotLinearizable { .. } | Self::Linearizable(_) => Some("linearizable"),
+            Self::NotAvailable(_) | Self::ReadLost(_) => Some("available"),
+            Self::NoRead | Self::Unchecked => None,
+        }
+    }
+
     /// Returns the result.
     pub fn headline(self, report: &ClusterReport<'_>) -> Headline {
         let (linearizable, total) = (report.linearizability(), report.shown_total());

@@ -4,6 +4,7 @@
 //! the objects of the picture that the sentence refers to. The fact of a cause has the field `at`,
 //! which is the time of the event that it rests on.
 
+mod attempts;
 mod failure;
 mod holds;
 mod read;

@@ -1,7 +1,8 @@
 //! Keeps a result from hiding a worse event than the one that its diagram looks for.
 //!
-//! A *setback* is a broken promise of the store, or a request that has timed out and is unanswered
-//! at the end of the run. It replaces a tick, and also a result that is still waiting at the end.
+//! A *setback* is a broken promise of the store, a scripted request that has timed out, or a request
+//! that is unanswered at the end of the run. It replaces a tick, and also a result that is still
+//! waiting at the end.
 
 use super::analysis::ClientOperation;
 use super::diagram::{ClusterAt, ClusterDiagram};
@@ -43,6 +44,11 @@ impl Setback {
             _ => return None,
         };
         let Some(verdict) = broken_promises(diagram, at).into_iter().next() else {
+            if has_tick && let Some(index) = lost_request(at) {
+                let ended = report.operations()[index].ended?;
+                let moment = own.moment().unwrap_or(ended).max(report.settled_after(ended));
+                return Some((Self::Unanswered(index), moment));
+            }
             let counts_writes = !(has_tick && C::BLOCKS_WRITES);
             let request = report.unanswered_request(counts_writes)?;
             return Some((Self::Unanswered(request), report.end));
@@ -63,6 +69,21 @@ impl Setback {
         // The name keeps these variants apart from those of the diagram's own finding.
         OutcomeKind::of(self).with("setback")
     }
+}
+
+/// Returns the index of a script's last request that has timed out, although no verdict counts it. A
+/// write that is lost leaves no read stale, so its fault would look like a cure.
+fn lost_request<C: ClusterDiagram>(at: ClusterAt<'_, C>) -> Option<usize> {
+    let report = &at.report;
+    let is_scripted = at.run.setup().machine.workload.pace == client::Pace::Manual;
+    if !is_scripted || C::BLOCKS_WRITES || report.overdue_request().is_some() {
+        return None;
+    }
+    let counted = report.failures_at_live_replicas();
+    report.last_ended(&|it| {
+        it.outcome == Some(client::Outcome::Unknown)
+            && counted.iter().all(|other| other.id != it.id)
+    })
 }
 
 fn broken_promises<C: ClusterDiagram>(diagram: &C, at: ClusterAt<'_, C>) -> Vec<Verdict> {
@@ -156,13 +177,17 @@ impl<C: ClusterDiagram> Outcome for StoreOutcome<'_, C> {
         for verdict in broken_promises(self.diagram, self.at) {
             kinds.push(Setback::of_promise(verdict, report).kind());
         }
-        let unanswered = report.unanswered_request(!C::BLOCKS_WRITES);
+        let unanswered = report.unanswered_request(!C::BLOCKS_WRITES).or(lost_request(self.at));
         kinds.extend(unanswered.map(|it| Setback::Unanswered(it).kind()));
         kinds
     }
 
     fn magnitude(&self) -> Option<f64> {
         self.shown().magnitude()
+    }
+
+    fn property(&self) -> Option<&'static str> {
+        self.shown().property()
     }
 
     fn headline(&self) -> Headline {
@@ -215,6 +240,13 @@ struct SetbackOutcome<'a, C: ClusterDiagram> {
 impl<C: ClusterDiagram> Outcome for SetbackOutcome<'_, C> {
     fn kind(&self) -> OutcomeKind {
         self.setback.kind()
+    }
+
+    fn property(&self) -> Option<&'static str> {
+        match self.setback {
+            Setback::Unanswered(_) => Some("available"),
+            _ => self.headline().checked_property(),
+        }
     }
 
     fn headline(&self) -> Headline {

@@ -4,7 +4,7 @@ use super::pattern::Pattern;
 use super::reading::{self, Passage, Place};
 use super::rule::{Claim, Condition, Rule};
 use super::run::{Attempt, Run};
-use super::{losses, recoveries, replies, requests, starts};
+use super::{losses, recoveries, replies, requests, starts, stores};
 use crate::paired_runs::control_link;
 use figure::Figure;
 use machine::Time;
@@ -68,7 +68,8 @@ impl Shown {
 
 impl Checker {
     pub fn new() -> Self {
-        let rules = [requests::RULES, replies::RULES, losses::RULES, recoveries::RULES];
+        let rules =
+            [requests::RULES, stores::RULES, replies::RULES, losses::RULES, recoveries::RULES];
         Self {
             rules: rules.into_iter().flatten().map(|rule| (rule, Pattern::new(rule.0))).collect(),
             matches: BTreeMap::new(),
@@ -180,6 +181,11 @@ fn holds<'a>(
             let latest = subject.clone().unwrap_or_else(|| all().collect());
             let attempts = latest.into_iter().flat_map(|it| attempts_of(it.request));
             attempts.filter(|it| !it.is_latest).collect()
+        }
+        Condition::Attempts(fits) => {
+            let latest = subject.clone().unwrap_or_else(|| all().collect());
+            let requests = latest.into_iter().map(|it| it.request).filter(|it| fits(claim, it));
+            requests.flat_map(attempts_of).collect()
         }
         Condition::Fault(has_struck) => {
             let Some(attempts) = subject.clone() else {

@@ -72,7 +72,13 @@ pub const RULES: &[Rule] = &[
     Rule("An earlier attempt failed", EarlierAttempt),
     Rule(
         "The retry failed too",
-        Detail(|it, attempt| attempt.is_retry && attempt.request.has_failed(it.now)),
+        Detail(|it, attempt| {
+            // One reason must not stand for attempts of which only some have reached their server.
+            let all = it.run.attempts(attempt.request, it.now);
+            let loss = |it: &Attempt<'_>| it.message.loss.filter(|_| it.message.ended <= it.until);
+            let is_alike = all.iter().all(|other| loss(other).is_some() == loss(attempt).is_some());
+            attempt.is_retry && attempt.request.has_failed(it.now) && is_alike
+        }),
     ),
     Rule(
         "{party} (waits|has no answer yet), and retries",

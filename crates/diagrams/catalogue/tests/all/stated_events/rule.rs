@@ -17,6 +17,8 @@ pub enum Condition {
     Subject(fn(&Claim<'_>, &Request) -> bool),
     /// It makes an earlier attempt of the same request the subject.
     EarlierAttempt,
+    /// It is about all attempts of the subject's request, which then become the subject.
+    Attempts(fn(&Claim<'_>, &Request) -> bool),
     /// It is about the subject, so one attempt must satisfy it and the sentences before it.
     Detail(fn(&Claim<'_>, &Attempt<'_>) -> bool),
     /// It tells of a fault between two times. They are those of the subject, if there is one.

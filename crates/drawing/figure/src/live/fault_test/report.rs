@@ -130,13 +130,15 @@ impl FaultTest {
         let run = variant.result.as_ref().filter(|_| !matches!(variant.role, Role::Only(_)))?;
         let Headline { tone, sentence, .. } = &run.headline;
         let title = tr!("result as a sentence" => "{title}.", title = run.headline.lines().0);
-        let result = match tone {
+        // The reader must learn what still goes wrong.
+        let violation = (*tone == Tone::Violated).then(|| sentences(&title, sentence));
+        let result = match &run.verdict {
+            Some(verdict) => sentences(&verdict.explanation, &violation.unwrap_or_default()),
             // Findings of one kind may share their title, so only the sentence shows the difference.
-            _ if run.kind.finding == self.kind.finding => sentence.clone(),
-            Tone::Waiting => sentence.clone(),
-            // The reader must learn what still goes wrong.
-            Tone::Violated => sentences(&title, sentence),
-            Tone::Holds | Tone::Measured => title,
+            None if run.kind.finding == self.kind.finding || *tone == Tone::Waiting => {
+                sentence.clone()
+            }
+            None => violation.unwrap_or(title),
         };
         let (fault, text) = if let Some(fault) = self.fault_of(variant) {
             let removal = fault.kind.removal_label(self.nodes);

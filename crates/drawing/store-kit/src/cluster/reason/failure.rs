@@ -1,5 +1,7 @@
 //! Puts the recorded circumstance of a failed request into words.
 
+use super::attempts::describe_attempts;
+use super::silence::names_partition;
 use super::{ids, recorded};
 use crate::cluster::analysis::ClientOperation;
 use crate::cluster::record::{Circumstance, Failure, Hop, Request};
@@ -23,11 +25,15 @@ impl ClusterReport<'_> {
     }
 
     /// Returns the recorded causes of a request that was refused, has timed out or is still waiting.
-    /// They all describe one attempt, and say so if that is not the only one.
+    /// They describe one attempt if all attempts have ended alike, and otherwise count the endings.
     pub(super) fn failure_causes(&self, request: &ClientOperation) -> Option<Vec<Cause>> {
         let entry = self.request(request);
         let (attempt, failure) = entry.blamed()?;
         let mut cause = self.describe_failure(request, failure);
+        let holds = self.holds_of_failure(request, failure);
+        let faults =
+            self.silence_causes(request, failure).into_iter().chain(self.leader_loss(failure));
+        let background = holds.into_iter().chain(faults);
         let is_latest = entry.attempts().next_back() == Some(attempt);
         match failure.circumstance {
             Circumstance::Obstacle(Obstacle::TooFewReplies(peers, _), _)
@@ -35,6 +41,17 @@ impl ClusterReport<'_> {
             {
                 let (name, peers) = (self.name(failure.node), self.group(peers));
                 cause.sentence = tr!("{name} has too few replies, and is waiting for {peers}.");
+            }
+            _ if let Some(failures) = entry.mixed_failures() => {
+                // Only a partition outlasts the attempts, so no other fault gets a sentence. The
+                // count names the partition itself if it has blocked an attempt.
+                let mut ends = failures.iter().flatten().map(|it| it.circumstance);
+                let is_named = ends.any(|it| matches!(it, Circumstance::Lost(_, LossReason::Cut)));
+                let (partition, others): (Vec<_>, Vec<_>) =
+                    background.partition(|it| names_partition(it) && !is_named);
+                cause.sentence = describe_attempts(&failures);
+                others.into_iter().for_each(|other| cause.basis.extend(other.basis));
+                return Some([cause].into_iter().chain(partition).collect());
             }
             _ if !is_latest => {
                 cause.sentence = sentences(tr!("An earlier attempt failed."), &cause.sentence);
@@ -44,10 +61,7 @@ impl ClusterReport<'_> {
             }
             _ => {}
         }
-        let holds = self.holds_of_failure(request, failure);
-        let faults =
-            self.silence_causes(request, failure).into_iter().chain(self.leader_loss(failure));
-        let mut causes: Vec<_> = [cause].into_iter().chain(holds).chain(faults).collect();
+        let mut causes: Vec<_> = [cause].into_iter().chain(background).collect();
         // The loss explains the timeout. It is no cause of the failure, so it adds no fact.
         if failure.is_refusal_lost && request.outcome != Some(Outcome::Refused) {
             let last = causes.last_mut()?;

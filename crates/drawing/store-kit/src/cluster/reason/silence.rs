@@ -19,6 +19,14 @@ use sim::LossReason;
 /// phases and the delays vary.
 const ROUND_TRIPS_MAX: u64 = 3;
 
+/// Returns true if a cause rests on a partition.
+pub(super) fn names_partition(cause: &Cause) -> bool {
+    cause.basis.causes.iter().any(|fact| {
+        matches!(fact.kind, FactKind::PeersBlocked | FactKind::RequestBlocked)
+            || fact.field("faults").is_some_and(|it| it.split(',').any(|it| it == "partition"))
+    })
+}
+
 impl ClusterReport<'_> {
     /// Describes the servers whose messages a failed request lacked.
     pub(super) fn silence_causes(&self, request: &ClientOperation, failure: Failure) -> Vec<Cause> {
@@ -94,10 +102,7 @@ impl ClusterReport<'_> {
 
     /// Returns true if the causes of a failed request name a partition.
     pub fn is_stopped_by_partition(&self, request: &ClientOperation) -> bool {
-        self.causes(request).iter().flat_map(|it| &it.basis.causes).any(|fact| {
-            matches!(fact.kind, FactKind::PeersBlocked | FactKind::RequestBlocked)
-                || fact.field("faults").is_some_and(|it| it.split(',').any(|it| it == "partition"))
-        })
+        self.causes(request).iter().any(names_partition)
     }
 
     fn describe_silence(

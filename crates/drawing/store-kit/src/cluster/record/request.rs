@@ -11,6 +11,7 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::Value;
 use protocols::store::reason::{Obstacle, Source};
 use sim::LossReason;
+use std::mem::discriminant;
 
 /// A report about one attempt. Most attempts succeed, so the large variants are boxed.
 #[derive(Clone, Debug)]
@@ -87,14 +88,30 @@ impl<'a> Request<'a> {
         self.operation.ended != Some(self.until)
     }
 
+    fn failure_of(self, attempt: &'a Attempt) -> Option<Failure> {
+        self.reports(attempt).find_map(|report| match report {
+            AttemptReport::Failed(failure) => Some(**failure),
+            _ => None,
+        })
+    }
+
     /// Returns the attempts that have failed so far in a recorded circumstance.
     pub fn failures(self) -> impl DoubleEndedIterator<Item = (&'a Attempt, Failure)> {
-        self.attempts().filter_map(move |attempt| {
-            self.reports(attempt).find_map(|report| match report {
-                AttemptReport::Failed(failure) => Some((attempt, **failure)),
-                _ => None,
-            })
-        })
+        self.attempts().filter_map(move |attempt| Some((attempt, self.failure_of(attempt)?)))
+    }
+
+    /// Returns the circumstance of each attempt that the client has given up, unless they are all
+    /// alike. An attempt has none if its holder has reported no obstacle.
+    pub fn mixed_failures(self) -> Option<Vec<Option<Failure>>> {
+        let mut ends: Vec<_> = self.attempts().map(|attempt| self.failure_of(attempt)).collect();
+        if self.is_pending() {
+            ends.pop();
+        }
+        let is_like_first = |end: &Option<Failure>| match (ends[0], end) {
+            (Some(first), Some(other)) => first.is_like(other),
+            (first, other) => first.is_none() && other.is_none(),
+        };
+        (!ends.iter().all(is_like_first)).then_some(ends)
     }
 
     /// Returns the latest attempt of a pending request that has been retried, if its holder is
@@ -161,6 +178,17 @@ impl Failure {
             self.circumstance,
             Circumstance::Obstacle(NoLeader(_) | NotLeader | SteppedDown, _)
         )
+    }
+
+    /// Returns true if both attempts have ended at the same process, in the same kind of event.
+    fn is_like(&self, other: &Self) -> bool {
+        self.node == other.node
+            && match (self.circumstance, other.circumstance) {
+                (Circumstance::Obstacle(own, _), Circumstance::Obstacle(other, _)) => {
+                    discriminant(&own) == discriminant(&other)
+                }
+                (own, other) => own == other,
+            }
     }
 
     /// Returns true if the attempt would have failed without random loss, and with a longer timeout.

@@ -55,7 +55,7 @@ impl ClusterReport<'_> {
                 "One order explains every finished operation ({ended} in all) and respects real \
                  time."
             );
-            (VerdictStatus::Holds, explanation)
+            (VerdictStatus::Holds, sentences(tr!("No read was stale."), &explanation))
         };
         Verdict::new(id, tr!("linearizable"), status, explanation)
             .waiting_unless(total.reads > 0, tr!("No read has returned a value yet."))
