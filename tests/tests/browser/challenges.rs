@@ -91,6 +91,12 @@ fn a_search_can_be_stopped_and_a_draft_survives_a_reload() {
     reader.wait_for_text("#coverage", "Searched completely");
     reader.press_named("Search 4 times as long");
     reader.wait_for_text("#search", "Stop the search");
+
+    let winning = first_line(&reader);
+    type_letter(&reader, 'x');
+    assert_ne!(first_line(&reader), winning);
+    choose_starter_script(&reader, "Your winning script");
+    assert_eq!(first_line(&reader), winning);
 }
 
 #[test]

@@ -257,3 +257,29 @@ fn a_typed_count_fits_its_field() {
     let pixels = &browser.wait_for("the cost of downtime", overflow)["pixels"];
     assert!(pixels.as_u64().is_some_and(|pixels| pixels <= 1), "{pixels}");
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_solved_exercise_survives_a_reload_until_it_is_reset() {
+    let browser = open(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
+    let exercise = "const figure = [...document.querySelectorAll('bivalent-figure[goal]')].at(-1);
+        const find = (css) => figure.shadowRoot?.querySelector(css);
+        figure.scrollIntoView();";
+    let wait_for = |state: &str, condition: &str| {
+        let script = format!("{exercise} return Boolean(figure.figure?.player && {condition})");
+        browser.wait_for(state, &script);
+    };
+    wait_for("the exercise", "find('.row [type=range]')");
+    let solve = "for (const id of ['w', 'r']) {
+        const slider = find(`[data-see='control:${id}'] [type=range]`);
+        Object.assign(slider, { value: 2 }).dispatchEvent(new Event('input'));
+        await new Promise(requestAnimationFrame);
+    }";
+    browser.run_async(&format!("{exercise} {solve}"), &[]);
+    wait_for("the solution", "find('.solved')");
+    browser.reload();
+    wait_for("the solution after a reload", "find('.solved')");
+    browser.run(&format!("{exercise} find('.reset').click()"), &[]);
+    browser.reload();
+    wait_for("the author's run", "!figure.figure.working && find('.reset').hidden");
+}

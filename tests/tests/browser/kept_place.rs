@@ -1,4 +1,4 @@
-//! Share, Reload and Back keep the reader's place: the pane's tab, the task and the caption.
+//! Share, Reload and Back keep the reader's place, and no guide, task or example discards their run.
 
 use crate::reader::Reader;
 use content::lessons;
@@ -28,6 +28,17 @@ impl Reader {
         self.wait_for_figure();
     }
 
+    fn wait_for_run(&self, hash: &str, state: &str) {
+        self.wait_until(state, || self.run_hash() == hash);
+    }
+
+    /// Reloads the page, and waits until it has resumed the reader's visit.
+    fn reload_visit(&self) {
+        self.reload();
+        self.wait_for_figure();
+        self.wait_for("the tasks", "return document.querySelector('.try')");
+    }
+
     fn wait_for_key(&self, pair: &str) {
         self.wait_until(pair, || self.address().contains(pair));
     }
@@ -44,8 +55,7 @@ fn phone(page: &str) -> Reader {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_open_pane_survives_share_reload_and_back() {
     let reader = phone("partitions/");
-    let first = reader
-        .wait_for("the tabs", &format!("return document.querySelector('{OPEN_TAB}')?.textContent"));
+    reader.wait_for("the tabs", &format!("return document.querySelector('{OPEN_TAB}')"));
     let last = reader.text(".pane-tabs button:last-child");
     reader.tap(".pane-tabs button:last-child");
     reader.wait_for_key("&tab=");
@@ -60,14 +70,13 @@ fn the_open_pane_survives_share_reload_and_back() {
     // Back has restored the position at the examples, where the picture covers the guide's button.
     reader.run("scrollTo(0, 0)", &[]);
 
-    // The page's own tab returns after the guide.
+    // The reader's tab returns after the guide.
     reader.press_named("Explain it in");
     reader.press_named("Step 5 of");
     reader.wait_for_text(".pin > .pane-tabs", &last);
-    reader.tap(".pane-tabs button:last-child");
-    reader.wait_for_text(OPEN_TAB, &last);
+    reader.tap(".pane-tabs button:first-child");
     reader.press(key::ESCAPE);
-    reader.wait_for_text(".views [aria-selected=true]", first.as_str().expect("a label"));
+    reader.wait_for_text(".views [aria-selected=true]", &last);
     reader.assert_no_errors("after the guide");
 }
 
@@ -124,4 +133,95 @@ fn the_recipient_of_a_link_gets_the_senders_caption() {
         reader.wait_for_text(".try", "tasks");
         reader.wait_until(&caption, || reader.text(CAPTION) == caption);
     }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn leaving_undo_and_back_restore_the_run_that_a_guide_a_task_or_an_example_has_replaced() {
+    let reader = Reader::without_motion("cap/");
+    reader.open_page("cap/");
+    reader.wait_for_text(".try", "tasks");
+    let opening = reader.run_hash();
+    reader.press_named("consistent (CP)");
+    let chosen = reader.run_hash();
+    reader.type_param("latency", "120ms");
+    let own = reader.run_hash();
+
+    let example = &lessons::of("cap").examples[1].title;
+    let undo = "document.body.dispatchEvent(new KeyboardEvent('keydown', \
+                  { key: 'z', code: 'KeyZ', ctrlKey: true, bubbles: true }))";
+    for (start, leave) in [
+        ("Explain it in", "Whole diagram"),
+        (&*reader.text(".try"), "Leave the tasks"),
+        (example, "Whole diagram"),
+    ] {
+        for way in ["leaving", "Undo", "Back"] {
+            reader.press_named(start);
+            assert_ne!(reader.run_hash(), own, "{start}");
+            match way {
+                "Undo" => drop(reader.run(undo, &[])),
+                "Back" => {
+                    reader.wait_for("the new entry", "return /guide=|task=/.test(location.search)");
+                    reader.run("history.back()", &[]);
+                }
+                _ => reader.press_named(leave),
+            }
+            reader.wait_for_run(&own, &format!("the reader's run after {start} and {way}"));
+            assert!(reader.is_shown(".side > .headline") && !reader.is_shown(".task"), "{way}");
+        }
+    }
+
+    // A reload keeps the very last change, Undo and the run to which the settings return.
+    reader.type_param("latency", "90ms");
+    let last = reader.run_hash();
+    reader.reload_visit();
+    assert_eq!(reader.run_hash(), last);
+    reader.press_named("Reset all settings");
+    assert_eq!(reader.run_hash(), opening);
+    for hash in [last, own, chosen, opening] {
+        reader.click(".undo-change");
+        assert_eq!(reader.run_hash(), hash);
+    }
+    assert!(!reader.is_shown(".undo-change"));
+    reader.assert_no_errors("after the detours");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_shared_run_its_open_answer_and_a_prediction_are_kept() {
+    let reader = Reader::without_motion("cap/");
+    reader.open_page("cap/?lat=120ms");
+    reader.wait_for_text(".try", "tasks");
+    reader.click(".headline .link");
+    let answer =
+        reader.wait_for("the answer", "return document.querySelector('.reason p')?.innerText");
+    let link = reader.shared_link();
+    reader.open_anew(&link);
+    reader.wait_for_text(".reason", answer.as_str().expect("a text"));
+    let shared = reader.run_hash();
+
+    let steps = lessons::of("cap").first_example().steps();
+    let asking = steps.iter().position(|step| step.question.is_some()).expect("a question");
+    reader.press_named("Close");
+    reader.press_named("Explain it in");
+    reader.press_named(&format!("Step {} of", asking + 1));
+    reader.click(".answers button");
+    reader.wait_for_mark(asking + 2);
+    let verdict = reader.text(".outcome");
+    assert_ne!(verdict, "");
+    reader.reload_visit();
+    reader.wait_for_text(".outcome", &verdict);
+
+    // The guide leads into the tasks, which end at the same run.
+    reader.press_named(&format!("Step {} of", steps.len()));
+    reader.press_named("Try it yourself");
+    reader.press_named("Leave the tasks");
+    assert_eq!(reader.run_hash(), shared);
+
+    let example = &lessons::of("cap").examples[1];
+    reader.press_named(&example.title);
+    reader.press_named("Explore this example");
+    reader.wait_for_step(&example.opening());
+    reader.click(".undo-change");
+    assert_eq!(reader.run_hash(), shared);
 }

@@ -320,3 +320,25 @@ fn back_returns_from_a_link_to_the_draft_and_an_error_outdates_the_caption() {
     wait_until_drawn(&reader);
     assert!(shared(&reader, "mdBook block").contains("My caption"));
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_results_of_an_earlier_text_are_withdrawn_while_the_next_one_is_compiled() {
+    let reader = open(Screen::DESKTOP, Theme::Light, "write/");
+    reader.wait_for_text("#feedback", " met.");
+    // The requests to the compiler wait, as they do while its module loads.
+    let choose_slowly = "const { postMessage } = Worker.prototype, held = []; \
+        Worker.prototype.postMessage = function (...args) { held.push([this, args]); }; \
+        window.release = () => { \
+          Worker.prototype.postMessage = postMessage; \
+          for (const [worker, args] of held) worker.postMessage(...args); \
+        }; \
+        Object.assign(document.getElementById('starts'), { selectedIndex: 2 }) \
+          .dispatchEvent(new Event('change'))";
+    reader.run(choose_slowly, &[]);
+    reader.wait_for_text("#caption", "still being compiled");
+    assert_eq!((reader.text("#feedback").as_str(), reader.count("#picture.outdated")), ("", 1));
+    reader.run("release()", &[]);
+    reader.wait_for_text("#feedback", " met.");
+    assert_eq!(reader.count("#picture.outdated"), 0);
+}

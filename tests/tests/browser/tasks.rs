@@ -143,20 +143,25 @@ fn a_solved_task_lists_the_changes_and_its_progress_and_link_persist() {
     reader.solve_task(entry, &tasks[0]);
     reader.wait_for_text(".task .detail", "Your changes: ");
     reader.assert_no_errors("with a completed task");
-    let solved = reader.run_hash();
+    let (solved, changes) = (reader.run_hash(), reader.text(".task .detail"));
+    reader.reload();
+    reader.wait_for_text(".task.completed .detail", &changes);
     reader.press_named("Start the next task");
     reader.wait_for_text(".task", &tasks[1].goal);
+    reader.run("history.back()", &[]);
+    reader.wait_for_text(".task.completed .detail", &changes);
+    // Its link alone shows the task as solved too.
+    reader.open_anew(&reader.shared_link());
+    reader.wait_for_text(".task.completed", &tasks[0].success);
 
     reader.open_tasks("cap");
     assert_eq!(reader.count(".tasks .done"), 1);
     assert_ne!(reader.run_hash(), solved);
     reader.start_task(&tasks[0]);
     reader.click("a.replay");
-    reader.wait_for("the solution's link", "return location.search.includes('fp=')");
-    reader.wait_for_figure();
+    reader.wait_for_text(".task.completed", &tasks[0].success);
     assert_eq!(reader.run_hash(), solved);
     reader.wait_for_text(".try", "1 of");
-    reader.click(".try");
     reader.start_task(&tasks[0]);
     reader.press_named("Reset the tasks");
     assert_eq!(reader.count(".tasks .done, a.replay:not([hidden])"), 0);
@@ -177,6 +182,11 @@ fn a_correct_setting_plays_to_its_consequence_and_pauses() {
     reader.wait_for("a pause before the end", is_paused);
     let bottom = "return document.querySelector('.playback').getBoundingClientRect().bottom";
     assert!(reader.number(&format!("{bottom} + scrollY - innerHeight")) <= 0.0);
+
+    reader.click("a.replay");
+    reader.wait_for("the replay", "return document.querySelector('.play').ariaLabel === 'Pause'");
+    reader.wait_for("a pause at the solution", is_paused);
+    assert!(reader.is_shown(".task.completed"));
 }
 
 #[test]
