@@ -9,8 +9,8 @@ use crate::{ExitStatus, open};
 use anyhow::{Result, anyhow, bail};
 use figure::{Clock, Figure, Headline, Metric, Report, TextAlternative, Verdict, VerdictStatus};
 use lab::narration::Transcript;
-use lab::{history, trace};
-use machine::Time;
+use lab::{history, shown, trace};
+use machine::{Time, stable_hash};
 use params::{Link, Warning};
 use serde::Serialize;
 use std::io::{self, Write};
@@ -81,7 +81,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     }
     warnings.extend(policy.complete(&mut figure, figure::MAIN_VIEW)?);
     figure.seek(until.min(figure.end()));
-    let report = figure.report();
+    let report = shown::report(&figure);
     let is_incomplete = figure.is_incomplete_at(figure.now());
     let status = exit_status(&report, args.verdict.as_deref(), is_incomplete)?;
     let view = figure.entry().view_index(Link::parse(&args.link).0.view.as_deref());
@@ -90,7 +90,8 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if let Some(format) = args.trace {
         write_lines(out, |line| trace::write(&figure, format, line))?;
     } else if let Some(format) = args.history {
-        write_lines(out, |line| history::write(&figure.history(), format, line))?;
+        let events = shown::history(&figure)?;
+        write_lines(out, |line| history::write(&events, format, line))?;
     } else if args.json {
         let json = RunJson { transcript, ..RunJson::of(&mut figure, &report, &warnings) };
         writeln!(out, "{}", serde_json::to_string(&json)?)?;
@@ -172,6 +173,29 @@ fn write_lines(out: &mut dyn Write, produce: impl FnOnce(&mut dyn FnMut(&str))) 
     result
 }
 
+/// The run that the link's picture shows.
+struct ShownRun {
+    /// The link, which names its view if the main picture shows another run.
+    link: Link,
+    hash: u64,
+    events: u64,
+    end: Time,
+}
+
+impl ShownRun {
+    fn of(figure: &mut Figure) -> Self {
+        let link = figure.short_link(false);
+        if let Some(trace) = figure.view_trace() {
+            let events: Vec<_> = trace.iter().map(|event| (event.at, &event.text)).collect();
+            let end = trace.last().map_or(Time::ZERO, |event| event.at);
+            return Self { link, hash: stable_hash(&events), events: trace.len() as u64, end };
+        }
+        let needs_view = |_: &String| figure.entry().open(&link).view_trace().is_some();
+        let link = Link { view: figure.opened().view.clone().filter(needs_view), ..link };
+        Self { link, hash: figure.hash(), events: figure.event_count(), end: figure.now() }
+    }
+}
+
 /// The output of `--json`. The field names are a stable format, which the manual describes.
 #[derive(Serialize)]
 struct RunJson<'a> {
@@ -211,12 +235,13 @@ struct VerdictJson<'a> {
 
 impl<'a> RunJson<'a> {
     fn of(figure: &mut Figure, report: &'a Report, warnings: &'a [Warning]) -> Self {
+        let ShownRun { link, hash, events, .. } = ShownRun::of(figure);
         Self {
-            link: figure.short_link(false).to_string(),
-            permalink: figure.permalink(false).to_string(),
-            hash: format!("{:016x}", figure.hash()),
+            permalink: Link { view: link.view.clone(), ..figure.permalink(false) }.to_string(),
+            link: link.to_string(),
+            hash: format!("{hash:016x}"),
             fingerprint: figure.fingerprint().map(|fingerprint| fingerprint.to_string()),
-            events: figure.event_count(),
+            events,
             until: figure.now(),
             complete: !figure.is_incomplete_at(figure.now()),
             result: &report.headline,
@@ -260,9 +285,8 @@ fn format_narration(transcript: &Transcript, headline: &Headline) -> String {
 
 /// Formats the run's result, verdicts and metrics as text.
 fn format_report(figure: &mut Figure, report: &Report) -> String {
-    let mut out = format!("{}\n", figure.short_link(false));
-    let (hash, events, now) = (figure.hash(), figure.event_count(), figure.now());
-    out.push_str(&format!("{events} events in {now} s, hash {hash:016x}\n\n"));
+    let ShownRun { link, hash, events, end } = ShownRun::of(figure);
+    let mut out = format!("{link}\n{events} events in {end} s, hash {hash:016x}\n\n");
     out.push_str(&wrapped(&format!("Result: {}", report.headline.as_text()), 0));
     out.push('\n');
     for verdict in &report.verdicts {

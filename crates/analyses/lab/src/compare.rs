@@ -134,9 +134,9 @@ impl Comparison {
         // stored as one hash per event, and equal hashes count as equal events.
         let hash = |event: &TraceEvent| stable_hash(&(event.at, text(event)));
         let mut left_hashes = Vec::new();
-        left.trace(&mut |event| left_hashes.push(hash(event)));
+        crate::shown::trace(left, &mut |event| left_hashes.push(hash(event)));
         let (mut right_count, mut first) = (0, None);
-        right.trace(&mut |event| {
+        crate::shown::trace(right, &mut |event| {
             if first.is_none() && left_hashes.get(right_count) != Some(&hash(event)) {
                 first = Some(right_count);
             }
@@ -201,7 +201,7 @@ impl Comparison {
     #[must_use]
     pub fn differences(&self) -> TextAlternative {
         let runs = self.runs.each_ref();
-        let reports = runs.map(Figure::report);
+        let reports = runs.map(crate::shown::report);
         let groups = [
             runs.map(rows::settings),
             reports.each_ref().map(|report| {
@@ -235,7 +235,7 @@ fn interpolate(spec: &Spec, [from, to]: [u64; 2]) -> Vec<u64> {
 /// Returns the event at `index` in the trace of a run.
 fn event_at(run: &Figure, index: usize) -> Option<TraceEvent> {
     let (mut position, mut found) = (0, None);
-    run.trace(&mut |event| {
+    crate::shown::trace(run, &mut |event| {
         if position == index {
             found = Some(event.clone());
         }

@@ -8,6 +8,7 @@
 pub mod compare;
 pub mod open;
 pub mod qr;
+pub mod shown;
 pub mod shrink;
 pub mod slides;
 pub mod sweep;

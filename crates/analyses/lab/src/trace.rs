@@ -8,7 +8,7 @@
 //! process, namely message losses and network changes. A message for a paused process counts from
 //! its arrival, although the process handles it later.
 
-use crate::json;
+use crate::{json, shown};
 use figure::Figure;
 use figure::{TraceEvent, TraceKind};
 use machine::Time;
@@ -34,18 +34,18 @@ pub const FORMATS: [(&str, TraceFormat); 3] =
 /// The regular expression that parses the log. ShiViz reads it from the first line of the file.
 pub const SHIVIZ_PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 
-/// Formats a run's trace, and calls `line` for each output line.
+/// Formats the trace of the shown run, and calls `line` for each output line.
 pub fn write(figure: &Figure, file_format: TraceFormat, line: &mut dyn FnMut(&str)) {
     match file_format {
         TraceFormat::Text => {
-            figure.trace(&mut |event| line(&format!("{} {}", event.at, event.text)));
+            shown::trace(figure, &mut |event| line(&format!("{} {}", event.at, event.text)));
         }
-        TraceFormat::Json => figure.trace(&mut |event| line(&json(&EventJson::of(event)))),
+        TraceFormat::Json => shown::trace(figure, &mut |event| line(&json(&EventJson::of(event)))),
         TraceFormat::Shiviz => {
             line(SHIVIZ_PARSER);
             line("");
             let mut clocks = Clocks::default();
-            figure.trace(&mut |event| {
+            shown::trace(figure, &mut |event| {
                 if let Some(host) = &event.process {
                     let clock = clocks.tick(host, event);
                     line(&format!("{host} {clock}"));

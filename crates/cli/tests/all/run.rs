@@ -236,3 +236,49 @@ fn the_narration_describes_the_run_of_the_links_view() {
     let crash = cues.iter().find(|cue| cue["kind"] == "crash").expect("a crash");
     assert!(crash["text"].as_str().expect("a text").starts_with("B crashes"), "{crash}");
 }
+
+#[test]
+fn a_puzzle_exports_no_run_that_it_has_replaced() {
+    for keys in ["proof=starts", "proof=column", "proof=orders", "protocol=voters&proof=moments"] {
+        let trace = bivalent(&format!("run bivalence?{keys} --trace"));
+        assert!(trace.status < 3 && trace.out.is_empty(), "{keys}: {}", trace.out);
+        let run = bivalent(&format!("run bivalence?{keys} --narration --json")).json();
+        assert_eq!(run["narration"], serde_json::json!([]), "{keys}");
+    }
+}
+
+#[test]
+fn the_report_and_the_exports_of_evidence_cost_describe_the_run_in_the_picture() {
+    for (kind, word, last) in [
+        ("all", "heartbeat", "suspects A"),
+        ("ring", "heartbeat", "suspects A"),
+        ("swim", "ping", "suspects A"),
+        ("lease", "renew", "relies on the lease"),
+        ("reads", "read", "suspects A"),
+        ("certificate", "signature", "suspects A"),
+    ] {
+        let link = format!("evidence-cost?kind={kind}");
+        let trace = bivalent(&format!("run {link} --trace")).out;
+        assert!(trace.contains(word) && !trace.contains("c1"), "{kind}");
+        assert_eq!(trace.contains("lease"), kind == "lease");
+        let time = |line: &str| line.split(' ').next().and_then(|it| it.parse::<f64>().ok());
+        let last_time = |text| trace.lines().rfind(|it| it.contains(text)).and_then(time);
+        let downtime = last_time(last).expect(kind) - last_time("A crashes").expect(kind);
+
+        let run = bivalent(&format!("run {link} --json")).json();
+        let metrics = run["readout"].as_array().expect("metrics");
+        let metric = |id: &str| metrics.iter().find(|it| it["id"] == id);
+        let measured = metric("dead").and_then(|it| it["value"].as_f64()).expect(kind);
+        assert!((measured - downtime * 1e3).abs() < 0.01, "{kind}: {measured}, {downtime}");
+        assert!(metric("reads").is_none() && run["verdicts"] == serde_json::json!([]), "{run}");
+        assert_eq!(run["events"], trace.lines().count());
+        assert_eq!(bivalent(&format!("run {link} --history edn")).status, 3);
+    }
+    let compared = bivalent("compare evidence-cost?kind=ring evidence-cost?kind=all").out;
+    assert!(compared.starts_with("The first event that differs"), "{compared}");
+
+    let lock = bivalent("run evidence-cost?view=lanes --json").json();
+    assert_eq!(lock["verdicts"][0]["id"], "linearizable");
+    let link = lock["permalink"].as_str().expect("a link");
+    assert!(bivalent(&format!("run {link} --history edn")).out.contains(":type :ok"), "{link}");
+}

@@ -245,6 +245,11 @@ impl<'a> Query<'a> {
         })
     }
 
+    /// Returns the report of the run, unless a puzzle replaces that run.
+    fn shown_report(&self) -> Option<ReportInput<'a>> {
+        self.report().filter(|_| puzzle(self.at).is_none())
+    }
+
     /// Returns the result of the puzzle, or else that of the run.
     pub fn outcome(&self) -> Box<dyn figure::Outcome + 'a> {
         match (puzzle(self.at), self.report()) {
@@ -285,7 +290,7 @@ impl Account for Query<'_> {
 
     fn narrate(&self) -> Vec<Cue> {
         let skips_laps = self.at.params.texts.proof.is_none();
-        self.report().map_or_else(Vec::new, |it| it.narration(skips_laps))
+        self.shown_report().map_or_else(Vec::new, |it| it.narration(skips_laps))
     }
 
     fn sketch(&self, _detail: Detail) -> Option<Sketch> {
@@ -312,7 +317,7 @@ impl Account for Query<'_> {
 
     fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
         figure::linking::EXPORTS.require();
-        if let Some(report) = self.report() {
+        if let Some(report) = self.shown_report() {
             super::trace::trace(report.state_graph, report.run, each);
         }
     }

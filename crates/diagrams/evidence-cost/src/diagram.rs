@@ -183,6 +183,11 @@ impl ClusterDiagram for EvidenceCost {
         Some([first].into_iter().chain(parts.into_iter().flatten()).collect())
     }
 
+    /// Only the view Messages shows the main run.
+    fn view_trace(params: &Params, view: usize) -> Option<Vec<figure::TraceEvent>> {
+        (view != ViewId::Messages as usize).then(|| super::runs::trace(params))
+    }
+
     /// Returns the id of each task in the lesson, with true if the user has completed it.
     fn tasks(&self, at: ClusterAt<'_, Self>) -> Vec<(&'static str, bool)> {
         let params = at.params;

@@ -15,7 +15,7 @@ use sim::SimEvent;
 use store_kit::cluster::Cluster;
 
 /// The purpose of a message.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
     Renew,
     Acquire,
@@ -69,6 +69,8 @@ pub struct Log {
     pub messages: MessageLog<Purpose>,
     /// The changes, in time order for each node.
     pub changes: Vec<(Time, NodeId, Change)>,
+    /// The trace, if the run is recorded for an export.
+    pub trace: Option<Vec<figure::TraceEvent>>,
 }
 
 /// A function that receives each change, with its time and its node.

@@ -5,10 +5,14 @@
 //! renewal intervals, and the monitored process then crashes halfway between two renewals. The
 //! runs lose no messages and have a fixed seed, so that a cost depends only on the settings.
 
+mod trace;
+
 use super::diagram::cluster_config;
 use super::log::{Change, Detector, Log, Purpose};
 use super::params::{EvidenceKind, Params};
 use super::suspicions::PROXIES;
+use diagram_kit::trace::Tracer;
+use figure::TraceEvent;
 use machine::{Machine, Ratio, Time};
 use protocols::detector::attestation::{Attestation, SUBJECT};
 use protocols::detector::estimate::Tuning;
@@ -125,6 +129,10 @@ impl<M: Detector> Observer<M> for Meter {
         };
         if let Some(log) = &mut self.log {
             log.messages.on_event(at, event, |_| Some((None, purpose?)));
+            if let Some(trace) = &mut log.trace {
+                figure::linking::EXPORTS.require();
+                Tracer(self.kind, &mut |traced| trace.push(traced.clone())).on_event(at, event);
+            }
         }
         M::changes(self.kind, at, event, &mut |at, node, change| {
             let is_takeover = change == Change::Holds(true) && self.detected.is_none();
@@ -196,6 +204,13 @@ pub fn record(params: &Params, loss: Ratio, attempt: u64) -> Recording {
     let Schedule { interval, crash, end, .. } = meter.schedule;
     let end = meter.result().1.map_or(end, |downtime| crash + downtime);
     Recording { log: meter.log.unwrap_or_default(), interval, crash, end }
+}
+
+/// Returns the trace of the run that measures the selected kind and lifetime.
+pub fn trace(params: &Params) -> Vec<TraceEvent> {
+    let log = Log { trace: Some(Vec::new()), ..Log::default() };
+    let meter = simulate(params, params.kind, (Ratio::ZERO, 0), Some(log));
+    meter.log.and_then(|log| log.trace).unwrap_or_default()
 }
 
 fn simulate(

@@ -55,6 +55,12 @@ pub trait Diagram: Sized + 'static {
     /// Returns the fingerprint of the messages and results in the computed part of a run.
     fn fingerprint(params: &Self::Params, run: &Self::Run) -> Fingerprint;
 
+    /// Returns the trace of the run that a view shows, if it is an auxiliary run. The verdicts, the
+    /// history and the main run's metrics then say nothing about that view.
+    fn view_trace(_params: &Self::Params, _view: usize) -> Option<Vec<crate::TraceEvent>> {
+        None
+    }
+
     /// Adjusts parameters that constrain each other, and returns a warning for each adjustment.
     fn normalize(_params: &mut Self::Params) -> Vec<Warning> {
         Vec::new()

@@ -163,7 +163,8 @@ impl Whole {
     /// Fails if the format is unknown, or if the browser cannot allocate the file.
     pub fn history(&self, form: &str) -> Result<Blob, JsError> {
         let format = find_format(&history::FORMATS, form)?;
-        lines_to_blob(|line| history::write(&self.figure.history(), format, line))
+        let events = lab::shown::history(&self.figure)?;
+        lines_to_blob(|line| history::write(&events, format, line))
     }
 
     /// Exports the trace as `text`, `json` or `shiviz`.

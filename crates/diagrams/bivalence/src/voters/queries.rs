@@ -169,7 +169,9 @@ impl Account for Query<'_> {
 
     fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
         figure::linking::EXPORTS.require();
-        self.run.narrator().trace(each);
+        if self.proof.is_none() {
+            self.run.narrator().trace(each);
+        }
     }
 }
 

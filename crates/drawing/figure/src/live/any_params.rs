@@ -41,6 +41,7 @@ pub trait AnyParams: Any {
     fn depends_on_inputs(&self) -> bool;
     fn conditions(&self) -> &'static [&'static str];
     fn measure(&self) -> Option<Measure>;
+    fn view_trace(&self, view: usize) -> Option<Vec<crate::TraceEvent>>;
     fn node_names(&self) -> Option<sim::NodeNames>;
     /// Returns the scenario that is sampled for these settings and interventions.
     /// With a seed and the settings of a shown run, it is the sample's run that replaces that run.
@@ -161,6 +162,10 @@ impl<D: Diagram> AnyParams for TypedParams<D> {
 
     fn conditions(&self) -> &'static [&'static str] {
         D::CONDITIONS
+    }
+
+    fn view_trace(&self, view: usize) -> Option<Vec<crate::TraceEvent>> {
+        D::view_trace(&self.0, view)
     }
 
     fn measure(&self) -> Option<Measure> {

@@ -210,6 +210,12 @@ impl Figure {
         self.account().trace(each);
     }
 
+    /// Returns the trace of the auxiliary run that the opened link's view shows, if it shows one.
+    pub fn view_trace(&self) -> Option<Vec<TraceEvent>> {
+        let view = self.entry.view_index(self.opened().view.as_deref());
+        self.params.view_trace(view.unwrap_or(crate::MAIN_VIEW))
+    }
+
     /// Starts the run of a store again, without interventions, for a caller that steps through it.
     pub fn stepper(&self) -> Option<Box<dyn crate::stepper::Stepper>> {
         self.account().stepper()

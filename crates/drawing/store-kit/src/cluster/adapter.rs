@@ -93,6 +93,10 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
         Self { monitor: ClusterMonitor::new(C::config(params).servers), specific: C::default() }
     }
 
+    fn view_trace(params: &C::Params, view: usize) -> Option<Vec<figure::TraceEvent>> {
+        C::view_trace(params, view)
+    }
+
     fn fingerprint(_params: &C::Params, run: &Run<C::Store>) -> Fingerprint {
         let history = run.record().record.history.iter();
         run.message_fingerprint().with(history.map(|&(at, note)| (at, fingerprint_event(note))))

@@ -113,6 +113,12 @@ pub trait ClusterDiagram: Default + 'static {
         None
     }
 
+    /// Returns the trace of a view's auxiliary run. See [`figure::diagram::Diagram::view_trace`].
+    fn view_trace(params: &Self::Params, view: usize) -> Option<Vec<figure::TraceEvent>> {
+        let _ = (params, view);
+        None
+    }
+
     /// Returns the outcomes in the other runs that the main picture draws.
     /// See [`figure::Account::other_answers`].
     fn other_outcomes(&self, at: ClusterAt<'_, Self>) -> Vec<ClientOutcome> {
