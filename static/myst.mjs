@@ -272,16 +272,16 @@ function permalinkOf(address, options) {
 
 /**
  * Checks a figure and draws its steps, or else its runs.
- * @param {{ src: string, against?: string, observer?: string, titles?: string, bare?: boolean, repeat?: boolean, view?: string, names?: string, opening?: boolean, language?: string }} model
+ * @param {{ src: string, against?: string, observer?: string, titles?: string, bare?: boolean, repeat?: boolean, view?: string, names?: string, opening?: boolean, perform?: boolean, language?: string }} model
  * @param {{ steps: Step[], verdicts?: string, controls?: string, language?: string, messages?: string }} story
  * @param {(message: string) => void} warn
  * @returns {{ file: string, alt?: string }[] | null} the images with their descriptions, or null if the command is not installed
  */
-function draw({ src, against, observer, titles, bare, repeat, view: views, names, opening, language }, { steps, ...choices }, warn) {
+function draw({ src, against, observer, titles, bare, repeat, view: views, names, opening, perform = true, language }, { steps, ...choices }, warn) {
   const view = idsOf(views ?? "")[0] ?? (bare && !new Link(src).has("view") && defaultsToSketch(linkIn(src)) && hasSketch(src) ? "sketch" : undefined);
   const value = names || new Link(src).get("names");
   const named = (link) => (value ? String(new Link(link).with({ names: value })) : link);
-  const folder = folderFor([src, against, observer, titles, repeat, view, names, opening, steps, choices]);
+  const folder = folderFor([src, against, observer, titles, repeat, view, names, opening, perform, steps, choices]);
   if (steps.length) {
     // As in the element, a step without a view has the figure's view.
     const ownView = view ?? (new Link(src).get("view") || undefined);
@@ -292,10 +292,12 @@ function draw({ src, against, observer, titles, bare, repeat, view: views, names
     const image = (file, index) => ({ file, alt: attributesOf(tags[index] ?? "").alt });
     return files?.trim().split(/\r?\n/).map(image) ?? null;
   }
-  const pair = observer ? [`--against=${against}`, `--observer=${observer}`, `--titles=${titles ?? ""}`] : [];
+  // Keys change the resolved first run. They keep its times, unless a checksum shows them as an edit of a scenario.
+  const [hasKeys, isPerformed] = [against && hasOnlyKeys(against), perform && new Link(src).has("scenario")];
+  const pair = observer ? [`--against=${against}${hasKeys && !perform ? "&fp=" : ""}`, `--observer=${observer}`, `--titles=${titles ?? ""}`] : [];
   const chosen = [opening && "--opening", repeat && "--outcome", view && `--view=${view}`, language && `--lang=${language}`].filter(Boolean);
-  // Keys change the resolved first run, and keep its times.
-  const second = !observer && against && (hasOnlyKeys(against) ? permalinkOf(src, chosen)?.overridden(against.trim()).toString() : against);
+  const changed = () => (isPerformed ? new Link(src) : permalinkOf(src, chosen))?.overridden(against.trim()).with({ fp: isPerformed && "0000" });
+  const second = !observer && against && (hasKeys ? changed()?.toString() : against);
   const files = [src, second].filter(Boolean).map((link, index) => {
     const file = join(folder, `run-${index + 1}.png`);
     const options = ["--no-link", ...chosen, ...pair, "--", named(link)];

@@ -74,7 +74,7 @@ fn curve_samples() {
     let sampling = timed(|| (0..SEEDS).for_each(sample)).1;
     let (seeds, runs_max) = (0..SEEDS.into(), SweepRequest::RUNS_MAX);
     let request = SweepRequest { seeds, vary: Vec::new(), runs_max };
-    let plan = Plan::new(&figure, request).expect("a plan");
+    let plan = Plan::new(&figure.link(false), request).expect("a plan");
     let sweeping =
         timed(|| (0..plan.run_count()).filter_map(|index| run(&plan, index).ok()).count()).1;
     print("sampled runs, native, a core", events / sampling, "events/s");
@@ -161,7 +161,7 @@ fn transports() {
         vary: SweepRequest::parse_vary("loss=0.5%,1%,2%,4%,8%").into_iter().collect(),
         runs_max: SweepRequest::RUNS_MAX,
     };
-    let plan = Plan::new(&open("hol"), request).expect("a plan");
+    let plan = Plan::new(&open("hol").link(false), request).expect("a plan");
     let (completed, seconds) =
         timed(|| (0..plan.run_count()).filter_map(|index| run(&plan, index).ok()).count());
     print("small runs of a sweep, native, a core", completed as f64 / seconds, "runs/s");

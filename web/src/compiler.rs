@@ -31,7 +31,7 @@ impl Compiler {
 #[must_use]
 #[wasm_bindgen]
 pub fn with_scenario_text(link: &str, text: &str) -> Option<String> {
-    scenario::with_text(link, text)
+    scenario::permalink(link, text, &entries())
 }
 
 /// Returns a text that an earlier release has stored, with `v=1` in its first line.

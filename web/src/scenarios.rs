@@ -8,6 +8,7 @@ pub fn run(entries: Vec<&'static Entry>) {
     figure::linking::SCENARIOS.include();
     #[cfg(target_arch = "wasm32")]
     scenario::set_normalizer(|text, form| js_sys::JsString::from(text).normalize(form).into());
+    scenario::perform_edited_links();
     bivalent_web::after_opening(|figure, link| figure.follow_scenario(link, scenario::performer));
     bivalent_web::run(entries);
 }

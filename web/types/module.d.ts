@@ -295,6 +295,10 @@ export class Player {
      */
     is_provisional(): boolean;
     /**
+     * Returns true if a link has a scenario, and its checksum shows an edit.
+     */
+    static is_edited(link: string): boolean;
+    /**
      * Returns the warnings about invalid link values and about limits that the run has hit.
      */
     issues(): wire.Issue[];

@@ -157,6 +157,7 @@ fn main() -> ExitCode {
 }
 
 fn run_program() -> ExitCode {
+    ::scenario::perform_edited_links();
     let stdout = pipe::DiscardWhenClosed::new(io::stdout().lock());
     let mut out = terminal::Sanitized(BufWriter::new(stdout));
     let result = parse_and_run(&mut out).and_then(|status| {

@@ -2,7 +2,7 @@
 
 use crate::terminal;
 use anyhow::{Result, ensure};
-use figure::{Figure, image};
+use figure::{Entry, Figure, image};
 use params::{Link, Spec, Warning, WarningKind};
 
 /// The rule for the warnings about one link.
@@ -62,8 +62,17 @@ impl Policy {
         warnings.extend(unused);
         let retired = figure.retired_labels().into_iter();
         warnings.extend(retired.map(|it| Warning::remark("names", it.message)));
+        warnings.extend(figure.edit_deviation().map(|it| Warning::remark("scenario", it)));
         self.report(&warnings)?;
         Ok((figure, warnings))
+    }
+
+    /// Checks the link of a sweep's setting for values that its other settings replace.
+    ///
+    /// # Errors
+    /// The link is refused.
+    pub fn check_setting(&self, entry: &Entry, link: &Link) -> Result<()> {
+        if self.is_versioned { Ok(()) } else { self.report(&unused_keys(&entry.open(link), link)) }
     }
 
     /// Computes and checks the whole run, with the auxiliary runs that `view` can show. Reports and

@@ -13,13 +13,14 @@ use std::io::Write;
 pub struct Args {
     /// The scenario's file, or - for standard input
     file: String,
-    /// Print the link without the scenario's text
+    /// Print the link without the scenario's text, so that its times are fixed
     #[arg(long)]
     plain: bool,
 }
 
 const NOTES: &str = "\
 Prints the link, and each statement's time on standard error. A false `expect` gives status 1.
+If you edit a setting in the link, the scenario is performed again under the new settings.
 
 Example:
   printf 'cap?n=3\\nAlice writes 1 at A\\nBob reads at B\\n' | bivalent scenario -";
@@ -47,7 +48,11 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         }
     }
     warn(&compiled.warnings);
-    let with_text = if args.plain { None } else { scenario::with_text(&compiled.link, &text) };
+    let with_text = if args.plain {
+        None
+    } else {
+        scenario::permalink(&compiled.link, &text, catalogue::ENTRIES)
+    };
     if with_text.is_none() && !args.plain {
         print_stderr(&format!("warning: {name}: the text is too long for the link to carry it\n"));
     }

@@ -46,8 +46,8 @@ pub struct Args {
 
 const NOTES: &str = "\
 A setting is one combination of the --vary values. Each setting runs once per seed, on all cores.
-Unlike in other commands, a link has no example unless it names one with example=ID, and its keys
-stretch no script. A bare id therefore measures the diagram's defaults, with steady traffic.
+Each run is the one that `bivalent run` gives for the link with those values and that seed. To
+measure steady traffic instead of an example's script, add example=none to the link.
 
 For each setting and metric, the output gives the mean, the half-width of its 95 % confidence
 interval, and the exact 50th and 99th percentiles (nearest rank). Runs without a value for a metric
@@ -82,7 +82,7 @@ completed runs and exits with status 2.
 
 Examples:
   bivalent sweep cap --seeds 0..1000 --vary mode=cp,ap
-  bivalent sweep 'cap?mode=cp&crash=30' --seeds 0..1000 --until 20s --vary et=50ms,100ms,150ms
+  bivalent sweep 'cap?example=none&mode=cp&crash=30' --seeds 0..1000 --vary et=50ms,100ms,150ms
   bivalent sweep 'cap?mode=cp' --curve lat
   bivalent sweep cap --seeds 0..100000 --shard 3/8 > part-3.json";
 
@@ -95,25 +95,39 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         );
     }
     let policy = open::Policy::of(&args.link);
-    let (link, warnings) = sweep::literal_link(&args.link);
-    policy.report(&warnings)?;
-    let (mut figure, _) = policy.open(&link)?;
+    let (mut figure, _) = policy.open(&args.link)?;
+    let (mut link, _) = Link::parse(&args.link);
     if let Some(until) = args.until {
         // Every run is measured at its end, so another length would give other results.
         if let (_, Some(warning)) = run::set_length(&mut figure, until)? {
             ensure!(warning.kind == WarningKind::Remark, "--until: {}", warning.message);
             open::print_warning(&warning);
         }
+        if figure.clock() == figure.entry().clock
+            && let Some(length) = figure.param_value("len")
+        {
+            if link.fingerprint.is_some() {
+                link = link.before_edit();
+            }
+            link.pairs.retain(|(key, _)| !params::is_key_of(key, "len"));
+            link.pairs.push(("len".to_owned(), length));
+        }
     }
     if let Some(key) = &args.curve {
         return curve::run(&mut figure, &policy, key, &args.output, out);
     }
+    ensure!(
+        Link::is_versioned(&args.link) || figure.view_trace().is_none(),
+        "this picture shows a measurement that does not depend on the seed; use --curve, or add \
+         view=lanes to sweep the run with client requests"
+    );
     // clap requires `--seeds` unless there is a `--curve`.
     let seeds = args.seeds.clone().unwrap_or_default();
     let vary = args.vary.clone();
     let request = sweep::SweepRequest { seeds, vary, runs_max: sweep::SweepRequest::RUNS_MAX };
-    let plan = Plan::of_link(&figure, &Link::parse(&link).0, request).map_err(option_error)?;
+    let plan = Plan::new(&link, request).map_err(option_error)?;
     policy.report(&plan.warnings)?;
+    plan.settings.iter().try_for_each(|it| policy.check_setting(figure.entry(), &it.written))?;
     args.output.check(&plan)?;
     let interrupt = Interrupt::install()?;
     policy.check(&mut figure, || interrupt.is_requested())?;

@@ -182,7 +182,10 @@ impl Run {
             link = entry.on_start(link);
         }
         let view = block.option("view").and_then(|option| option.ids().next());
-        let link = entry.link_for_view(link, view);
+        let mut link = entry.link_for_view(link, view);
+        if block.keeps_times(&link) {
+            link.edited_from = None;
+        }
         let mut figure = open(entry, &link);
         warnings.extend(figure.take_warnings());
         warnings.extend(image::run_to_end(&mut figure));
@@ -334,6 +337,7 @@ impl Run {
 
 /// Opens a link as the element does.
 fn open(entry: &figure::Entry, link: &Link) -> Figure {
+    scenario::perform_edited_links();
     let mut figure = entry.open(link);
     figure.follow_scenario(link, scenario::performer);
     figure

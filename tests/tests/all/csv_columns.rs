@@ -19,7 +19,7 @@ fn recorded(flag: &str) -> impl Iterator<Item = (&'static str, &'static str, &'s
 fn plan(link: &str, vary: &str) -> Plan {
     let vary = SweepRequest::parse_vary(vary).into_iter().collect();
     let request = SweepRequest { seeds: 0..1, vary, runs_max: SweepRequest::RUNS_MAX };
-    Plan::new(&open(link), request).expect(link)
+    Plan::new(&open(link).link(false), request).expect(link)
 }
 
 /// Returns the CSV of a plan before any of its runs is computed.

@@ -63,6 +63,18 @@ fn the_caption_stays_while_the_expectations_hold() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
+fn an_edited_link_is_performed_unless_perform_is_off() {
+    let link = scenario::permalink(&plain_link(), TEXT, catalogue::ENTRIES).expect("a short text");
+    let element = |attributes: &str| {
+        format!("<bivalent-figure bare src='{link}&lat=500ms' {attributes}></bivalent-figure>")
+    };
+    let is_performed = "seconds(figure) > 1 && figure.figure.report.scenario && !sentence()";
+    follow(&element(""), &[("0", is_performed)]);
+    follow(&element("perform=false"), &[("0", "seconds(figure) > 0 && seconds(figure) < 0.5")]);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_scenario_of_consensus_follows_its_slider() {
     for (first, action, decision) in [
         ("flp-triangle?protocol=paxos&n=3", "A proposes X", "X"),

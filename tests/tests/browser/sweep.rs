@@ -23,10 +23,9 @@ fn table(reader: &Reader) -> Vec<String> {
 
 /// Returns the output of `bivalent sweep LINK --seeds 0..SEEDS --vary ... --worst ... --json`.
 fn native_result(link: &str, seeds: u64, vary: &[&str], worst: &str) -> Value {
-    let (figure, _) = lab::open::link(&lab::sweep::literal_link(link).0).expect("a link");
     let vary = vary.iter().map(|typed| SweepRequest::parse_vary(typed).expect("values")).collect();
     let request = SweepRequest { seeds: 0..seeds, vary, runs_max: SweepRequest::RUNS_MAX };
-    let plan = Plan::new(&figure, request).expect("a plan");
+    let plan = Plan::new(&params::Link::parse(link).0.literal(), request).expect("a plan");
     let outcomes = (0..plan.run_count()).map(|index| run(&plan, index).ok()).collect();
     let options =
         ResultOptions { worst: Some(WorstCriterion::parse(worst)), ..ResultOptions::default() };

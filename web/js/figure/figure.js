@@ -22,6 +22,7 @@ import { Playback } from "./playback.js";
 import { runOf } from "./playback-run.js";
 import { Replay } from "./replay.js";
 import { Results } from "./results.js";
+import { withOwnTimes } from "./scenario-text.js";
 import { stepThroughSketch } from "./sketch-views.js";
 import { follow, stillness } from "./surroundings.js";
 import { loadTexts, requestPrecomputed, startTexts } from "./texts.js";
@@ -259,7 +260,7 @@ export class Figure extends EventTarget {
   load(link, second) {
     let player;
     try {
-      player = new this.Player(link, second);
+      player = new this.Player(this.keepsTimes ? withOwnTimes(this.Player, link) : link, second);
       if (this.keepsTimes) player.keep_times();
       this.entry ??= player.schema();
     } catch (error) {

@@ -13,3 +13,10 @@ export const showsText = (link) => [new Link(link), Link.of("", link)].some((it)
  * @param {string} diagram the id of a diagram that takes scenarios
  */
 export const compilerModule = (diagram) => `${diagram}-scenario`;
+
+/**
+ * Returns a link that keeps its times. Only an edited link would be performed again, because of its checksum.
+ * @param {import("./figure.js").Figure["Player"]} Player
+ * @param {string} link
+ */
+export const withOwnTimes = (Player, link) => (Player.is_edited(link) ? String(new Link(link).without("fp")) : link);

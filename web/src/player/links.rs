@@ -22,6 +22,12 @@ impl Player {
         entry.retired_view(Some(id)).and(entry.view_index(Some(id)).ok())
     }
 
+    /// Returns true if a link has a scenario, and its checksum shows an edit.
+    #[must_use]
+    pub fn is_edited(link: &str) -> bool {
+        Link::parse(link).0.is_edited()
+    }
+
     /// Returns the opened link after it was resolved. See [`figure::Figure::opened`].
     #[must_use]
     pub fn opened(&self) -> String {

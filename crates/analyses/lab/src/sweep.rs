@@ -26,20 +26,6 @@ pub use summary::{WorstCriterion, WorstRun, format_exact, format_rounded};
 
 use crate::LinkError;
 use i18n::tr;
-use params::{Link, Version, Warning};
-
-/// Returns the link that a sweep opens for `text`. A sweep measures traffic, so a link without `v`
-/// has no example unless it names one, and its keys stretch no script. Also returns the warnings
-/// about the parts of `text` that the new link has lost.
-#[must_use]
-pub fn literal_link(text: &str) -> (String, Vec<Warning>) {
-    match Link::parse(text) {
-        (link, warnings) if link.version == Version::Typed => {
-            (link.literal().to_string(), warnings)
-        }
-        _ => (text.to_owned(), Vec::new()),
-    }
-}
 
 /// An error in planning a sweep or in presenting its result.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -79,6 +79,23 @@ pub fn with_text(link: &str, text: &str) -> Option<String> {
     Some(format!("{}&{pair}", link.trim_end_matches('&'))).filter(|it| it.len() <= params::LENGTH)
 }
 
+/// Like [`with_text`], and adds the key `fp`, whose checksum shows a later edit of the link.
+#[must_use]
+pub fn permalink(link: &str, text: &str, entries: Entries<'_>) -> Option<String> {
+    let address = with_text(link, text)?;
+    let (link, _) = params::Link::parse(&address);
+    let mut figure = stores::entry(&link, entries)?.open(&link);
+    while figure.work(figure::image::SLICE) {}
+    let query = params::Link { fingerprint: figure.permalink(false).fingerprint, ..link }.query();
+    let (_, pair) = query.rsplit_once('&')?;
+    Some(format!("{address}&{pair}")).filter(|it| it.len() <= params::LENGTH)
+}
+
+/// Makes this program perform the scenario of each [edited](params::Link::is_edited) link that it opens.
+pub fn perform_edited_links() {
+    figure::performer::COMPILER.get_or_init(|| performer);
+}
+
 /// Returns a text that an earlier release has stored, with `v=1` in its first line unless that line
 /// has a version. The text then runs as it did in that release.
 #[must_use]

@@ -61,10 +61,53 @@ struct Original {
 
 impl Performer for Repetition {
     fn perform(&self, wanted: &Link, own: &[String]) -> Option<Performed> {
+        self.perform_change(&self.opened, wanted, own)
+    }
+
+    fn perform_edited(&self, edited: &Link) -> Option<Performed> {
+        let written = Link::parse(&self.original()?.performance.compiled.link).0;
+        let [before, after] = [&written, &self.opened].map(|link| self.entry.open(link));
+        // `perform_original` has already decided whose election timeout it is.
+        let is_own = |key: &&str| {
+            *key != ELECTION_TIMEOUT && before.param_value(key) != after.param_value(key)
+        };
+        let own: Vec<_> = DERIVED.into_iter().filter(is_own).map(str::to_owned).collect();
+        let mut performed = self.perform_change(&written, &self.opened, &own)?;
+        let run = &mut performed.link;
+        // A link that was shared after a slider had moved also has other times than the text.
+        let count = |link: &Link| link.ev.split(',').count();
+        let has_own_script = edited.ev != written.ev
+            && (edited.is_edit_of(&written)
+                || edited.is_edit_of(&Link { ev: run.ev.clone(), ..edited.clone() })
+                || ![count(&written), count(run)].contains(&count(edited)));
+        if edited.moment != written.moment {
+            run.moment = edited.moment.or(run.moment);
+        }
+        // Only a typed length may cut the scenario short.
+        if edited.is_edit_of(&written) && is_own(&"len") {
+            run.pairs.retain(|(key, _)| key != "len");
+            run.pairs.extend(after.param_value("len").map(|it| ("len".to_owned(), it)));
+        }
+        (!has_own_script).then_some(performed)
+    }
+
+    fn fails_as_written(&self) -> bool {
+        self.may_need_initial_write
+            && self.original().is_some_and(|original| {
+                let compiled = &original.performance.compiled;
+                compiled.unmet().next().is_none() && compiled.first_unshown().is_some()
+            })
+    }
+}
+
+impl Repetition {
+    /// Performs the scenario after a person has changed the settings of `before` into those of `wanted`.
+    fn perform_change(&self, before: &Link, wanted: &Link, own: &[String]) -> Option<Performed> {
         let original = self.original()?;
         let is_fixed = |key: &str| original.fixed.contains(&key) || own.iter().any(|it| it == key);
         let scenario = self.with_settings(&original.scenario, wanted, &is_fixed);
-        let spares = !is_fixed(LOSS_START) && self.has_readers_loss(&original.scenario, wanted);
+        let spares =
+            !is_fixed(LOSS_START) && self.has_readers_loss(&original.scenario, before, wanted);
         let losses = if spares { Losses::AfterPreparation } else { Losses::AsWritten };
         let (run, stop) = self.perform_possible(scenario.clone(), losses, &original.performance);
         let outcome = run.as_ref().and_then(|it| deviation::describe(it, &original.performance));
@@ -78,16 +121,6 @@ impl Performer for Repetition {
         Some(Performed { link, deviation })
     }
 
-    fn fails_as_written(&self) -> bool {
-        self.may_need_initial_write
-            && self.original().is_some_and(|original| {
-                let compiled = &original.performance.compiled;
-                compiled.unmet().next().is_none() && compiled.first_unshown().is_some()
-            })
-    }
-}
-
-impl Repetition {
     fn original(&self) -> Option<&Original> {
         self.original.get_or_init(|| self.perform_original()).as_ref()
     }
@@ -111,8 +144,8 @@ impl Repetition {
     }
 
     /// Returns true if a reader has chosen the message loss of `wanted`, either in this figure or in
-    /// the one from which the opened link was shared.
-    fn has_readers_loss(&self, written: &Scenario, wanted: &Link) -> bool {
+    /// the one from which the link `before` was shared.
+    fn has_readers_loss(&self, written: &Scenario, before: &Link, wanted: &Link) -> bool {
         let key = protocol::loss_key(protocol::of_diagram(self.entry.id));
         let spec = self.entry.specs.iter().find(|it| it.id == key);
         let loss = |link: &Link| {
@@ -120,9 +153,9 @@ impl Repetition {
             spec.zip(pair).map_or(0, |(spec, (_, text))| spec.parse(text, 0).0)
         };
         // A link that has message loss without the key must keep its run.
-        let was_spared = self.opened.pairs.iter().any(|(id, _)| id == LOSS_START);
+        let was_spared = before.pairs.iter().any(|(id, _)| id == LOSS_START);
         ![0, loss(&written.link)].contains(&loss(wanted))
-            && (was_spared || loss(wanted) != loss(&self.opened))
+            && (was_spared || loss(wanted) != loss(before))
     }
 
     /// Returns a scenario with the settings of a link, except for the derived ones that are not fixed.

@@ -72,6 +72,8 @@ pub struct Link {
     pub scenario: Option<ScenarioText>,
     /// The fingerprint of the run when the link was shared. An edited link has none.
     pub fingerprint: Option<ShortHash>,
+    /// The checksum of the settings that a link with a scenario had before it was edited.
+    pub edited_from: Option<ShortHash>,
 }
 
 /// The keys of the link itself, which no parameter may use as its id.
@@ -131,6 +133,7 @@ impl Link {
         // The checksum in `fp` shows whether the link was encoded again after it was shared.
         link.fingerprint = fingerprint::read(&link, &fp)
             .or_else(|| fingerprint::read(&link.decoded_again()?, &fp));
+        link.edited_from = fingerprint::earlier_checksum(&link, &fp);
         (link, warnings)
     }
 
@@ -281,9 +284,8 @@ impl Link {
         if let Some(text) = &self.scenario {
             out.extend(["&", scenario_text::KEY, "=", text.packed()]);
         }
-        if let Some(run) = self.fingerprint {
-            out.push_str("&fp=");
-            out.push_str(&fingerprint::write(self, run));
+        if let Some(value) = fingerprint::write(self) {
+            out.extend(["&fp=", &value]);
         }
         if appended::ends_in_punctuation(&out) {
             // Parsing strips final punctuation. An ampersand after it protects the last value.

@@ -9,6 +9,7 @@ mod compare;
 mod completions;
 mod database;
 mod earlier_versions;
+mod edited_scenarios;
 mod encodings;
 mod explore;
 mod help;

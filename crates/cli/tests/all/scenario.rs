@@ -34,21 +34,25 @@ fn the_link_carries_the_text_without_its_comments_unless_it_is_plain() {
     assert_eq!(link.split_once("&scenario=").map(|(start, _)| start), Some(plain.trim()));
     assert_eq!(carried_text(&link).as_deref(), TEXT.trim().strip_prefix("# Lag\n"));
     // A text in the first line belongs to another scenario.
-    let pair = link.trim().rsplit('&').next().expect("a text");
+    let pair = link.trim().rsplit('&').nth(1).expect("a text");
     assert_eq!(compile_plain(TEXT.replace("&w=1", &format!("&w=1&{pair}"))).out, plain);
 }
 
+/// Returns a compiled link without `fp`, which cannot show an edit.
+fn without_checksum(link: &str) -> &str {
+    link.rsplit_once("&fp=").expect("a checksum").0
+}
+
 #[test]
-fn every_command_keeps_the_times_of_a_link_with_a_text() {
+fn a_link_without_a_checksum_keeps_its_times() {
     let (link, plain) = (compile(TEXT).out, compile_plain(TEXT).out);
+    let link = without_checksum(&link);
     let story = folder("scenario-story").join("story.toml");
     for line in [
         "run LINK&lat=200ms --json",
         "render LINK",
-        "render LINK --against &lat=50ms --observer B",
         "compare LINK LINK&lat=200ms",
-        "compare LINK &lat=50ms --observer B",
-        "sweep LINK --seeds 0..2 --vary lat=10ms,200ms --csv",
+        "sweep LINK&lat=200ms --seeds 0..2 --csv",
         "shrink LINK",
         "story check STORY",
     ] {
@@ -71,7 +75,8 @@ fn every_command_keeps_the_times_of_a_link_with_a_text() {
 #[test]
 fn a_damaged_text_gives_a_warning_and_the_same_run() {
     let link = compile(TEXT).out;
-    let [whole, cut] = [1, 9].map(|lost| call(&["run", &link[..link.len() - lost]], b""));
+    let link = without_checksum(&link);
+    let [whole, cut] = [0, 8].map(|lost| call(&["run", &link[..link.len() - lost]], b""));
     assert_eq!((cut.status, cut.out), (whole.status, whole.out));
     assert!(whole.err.is_empty() && cut.err.contains("damaged"), "{}", cut.err);
 }

@@ -23,7 +23,7 @@ fn write_shards(sweep: &str, count: usize, folder: &Path) -> Vec<String> {
     (0..count).map(write_shard).collect()
 }
 
-const GRID: &str = "sweep cap?len=2s --seeds 0..6 --vary mode=cp,ap --vary n=3,5";
+const GRID: &str = "sweep cap?v=2&len=2s --seeds 0..6 --vary mode=cp,ap --vary n=3,5";
 
 #[test]
 fn a_sweep_prints_one_table_per_setting() {
@@ -65,7 +65,7 @@ fn the_statistics_match_the_individual_runs() {
 #[test]
 fn the_worst_run_has_a_link_that_replays_it() {
     let worst = |options: &str| {
-        let sweep = stdout_of(&format!("sweep cap?len=2s --seeds 0..6 {options} --json"));
+        let sweep = stdout_of(&format!("sweep cap?v=2&len=2s --seeds 0..6 {options} --json"));
         let sweep: Value = serde_json::from_str(&sweep).expect("JSON");
         sweep["rows"][0]["worst"].clone()
     };
@@ -87,22 +87,71 @@ fn the_worst_run_has_a_link_that_replays_it() {
 }
 
 #[test]
-fn a_sweep_has_no_example_unless_its_link_names_one_and_stretches_nothing() {
-    let link =
-        |link: &str| bivalent(&format!("sweep {link} --seeds 0..1 --json")).json()["link"].take();
-    assert_eq!(link("cap?len=1s"), "cap?v=2&len=1s");
-    let start = &content::lessons::of("cap").first_example().id;
-    let slowed = link(&format!("cap?example={start}&mode=cp&lat=300ms"));
-    let script = |link: &str| lab::open::link(link).expect(link).0.link(false).ev;
-    assert_eq!(script(slowed.as_str().expect("a link")), script("cap"));
-    assert_ne!(script("cap?mode=cp&lat=300ms"), script("cap"));
-    let mistyped = bivalent("sweep cap?t=soon --seeds 0..1");
-    assert!(mistyped.status == 3 && mistyped.err.contains("soon"), "{}", mistyped.err);
+fn each_setting_and_seed_is_the_run_that_the_command_run_gives() {
+    for (link, key, values) in [
+        ("evidence?example=none", "lat", "20ms,30ms"),
+        ("evidence?jitter=20%", "lat", "20ms,30ms"),
+        ("cap?mode=cp", "lat", "40ms,300ms"),
+        ("cap?v=2&example=three-replicas&mode=cp", "lat", "40ms,300ms"),
+        ("guardian?on=off", "guard", "vote,fencing"),
+    ] {
+        for seed in 0..3 {
+            let line = format!("sweep {link} --seeds {seed}..{} --vary {key}={values}", seed + 1);
+            let sweep = bivalent(&format!("{line} --json")).json();
+            for (index, value) in values.split(',').enumerate() {
+                let run = bivalent(&format!("run {link}&{key}={value}&seed={seed} --json")).json();
+                let (row, verdict) = (&sweep["rows"][index], &run["verdicts"][0]);
+                let counts = row["verdicts"].as_array().expect(&line).iter();
+                let mut counts = counts.filter(|it| it["id"] == verdict["id"]);
+                let status = verdict["verdict"].as_str().expect("a status");
+                assert_eq!(counts.next().expect(&line)[status], 1, "{line}");
+                if let Some(worst) = row.get("worst") {
+                    assert_eq!(worst["link"], run["link"], "{line}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_bare_id_sweeps_its_start_and_a_version_sweeps_the_defaults() {
+    let violated = |link: &str| {
+        let sweep = bivalent(&format!("sweep {link} --seeds 0..20 --json")).json();
+        sweep["rows"][0]["verdicts"][0]["violated"].as_u64().expect("a count")
+    };
+    assert_eq!((violated("evidence"), violated("evidence?v=2")), (20, 0));
+    let reads = bivalent("sweep cap --seeds 0..4 --readout reads --json").json();
+    assert_eq!(reads["rows"][0]["readout"][0]["mean"], 1.0);
+}
+
+#[test]
+fn a_setting_is_refused_where_its_run_would_be() {
+    for (line, part) in [
+        ("sweep cap?t=soon --seeds 0..1", "soon"),
+        ("sweep cap?example=none&homes=A.B --seeds 0..1 --vary clients=2,3", "replace clients=3"),
+        ("sweep evidence-cost?kind=ring --seeds 0..1", "view=lanes"),
+    ] {
+        let output = bivalent(line);
+        assert!(output.status == 3 && output.err.contains(part), "{line}: {}", output.err);
+    }
+}
+
+#[test]
+fn a_shard_has_the_permalink_of_a_run_whose_seed_has_stretched_its_script() {
+    let sweep = "sweep cap?mode=cp&lat=300ms&jitter=50% --seeds 0..6";
+    let files = write_shards(sweep, 2, &folder("stretched"));
+    let shard: Value =
+        serde_json::from_str(&fs::read_to_string(&files[0]).expect("a shard")).expect("JSON");
+    assert!(shard["runs"][0][3].as_str().is_some_and(|it| it.starts_with("cap?v=2")), "{shard}");
+    let merged = stdout_of(&format!("merge {} --worst p99 --json", files.join(" ")));
+    assert_eq!(merged, stdout_of(&format!("{sweep} --worst p99 --json")));
 }
 
 #[test]
 fn copies_follows_a_varied_cluster_size_unless_the_link_sets_it() {
-    for (link, copies) in [("cap?n=3", "7"), ("cap?n=3&copies=3", "3"), ("cap?v=1&n=3", "3")] {
+    for (link, copies) in
+        [("cap?v=2&n=3", "7"), ("cap?v=2&n=3&copies=3", "3"), ("cap?v=1&n=3", "3")]
+    {
         let sweep = bivalent(&format!("sweep {link}&len=1s --seeds 0..1 --vary n=7 --json")).json();
         let (figure, _) =
             lab::open::link(sweep["rows"][0]["link"].as_str().expect(link)).expect(link);
@@ -119,18 +168,18 @@ fn merged_shards_equal_the_unsharded_sweep() {
         assert!(whole == stdout_of(&format!("merge {files} {options}")), "{options}");
     }
     let more_shards_than_runs =
-        write_shards("sweep cap?len=1s --seeds 3..5", 3, &folder("few")).join(" ");
-    let whole = stdout_of("sweep cap?len=1s --seeds 3..5");
+        write_shards("sweep cap?v=2&len=1s --seeds 3..5", 3, &folder("few")).join(" ");
+    let whole = stdout_of("sweep cap?v=2&len=1s --seeds 3..5");
     assert_eq!(whole, stdout_of(&format!("merge {more_shards_than_runs}")));
 }
 
 #[test]
 fn missing_duplicate_mismatched_or_damaged_shards_are_rejected() {
     let folder = folder("refused");
-    let files = write_shards("sweep cap?len=1s --seeds 0..4", 2, &folder);
+    let files = write_shards("sweep cap?v=2&len=1s --seeds 0..4", 2, &folder);
     let other = folder.join("other");
     fs::create_dir(&other).expect("a folder");
-    let others = write_shards("sweep cap?len=1s&n=7 --seeds 0..4", 2, &other);
+    let others = write_shards("sweep cap?v=2&len=1s&n=7 --seeds 0..4", 2, &other);
     let garbled = folder.join("garbled.json");
     let text = fs::read_to_string(&files[1]).expect("a shard");
     fs::write(&garbled, text.replace("\"runs\":[[1,", "\"runs\":[[99,")).expect("written");
@@ -201,7 +250,8 @@ fn invalid_arguments_give_status_3_and_a_message() {
 
 #[test]
 fn a_run_without_a_metric_value_still_counts_towards_the_verdicts() {
-    let sweep = "sweep cap?mode=cp&part=none --seeds 0..3 --until 1s --readout leaderless --csv";
+    let sweep =
+        "sweep cap?v=2&mode=cp&part=none --seeds 0..3 --until 1s --readout leaderless --csv";
     expect![[r#"
         n,leaderless.n,leaderless.mean,leaderless.ci95,leaderless.p50,leaderless.p99,linearizable.holds,linearizable.violated,linearizable.unknown,available.holds,available.violated,available.unknown,election-safety.holds,election-safety.violated,election-safety.unknown,log-safety.holds,log-safety.violated,log-safety.unknown,no-lost-write.holds,no-lost-write.violated,no-lost-write.unknown,converged.holds,converged.violated,converged.unknown,worst
         3,0,,,,,3,0,0,3,0,0,3,0,0,3,0,0,3,0,0,0,0,3,cap?v=2&mode=cp&part=none&len=1s&seed=0
@@ -228,7 +278,7 @@ fn an_interrupted_sweep_prints_its_completed_runs() {
     use std::process::{Command, Stdio};
 
     let mut sweep = Command::new(env!("CARGO_BIN_EXE_bivalent"));
-    let sweep = sweep.args(["sweep", "cap?len=2s", "--seeds", "0..100000", "--csv"]);
+    let sweep = sweep.args(["sweep", "cap?v=2&len=2s", "--seeds", "0..100000", "--csv"]);
     sweep.env("BIVALENT_PROGRESS_MS", "0").stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut sweep = sweep.spawn().expect("the sweep starts");
     // The first progress report shows that the sweep handles signals and has completed a run.

@@ -4,7 +4,7 @@ use crate::call::bivalent;
 
 #[test]
 fn a_curve_is_an_array_of_points_that_the_page_also_has() {
-    let printed = bivalent("sweep cap?mode=cp&len=2s --curve loss --json");
+    let printed = bivalent("sweep cap?v=2&mode=cp&len=2s --curve loss --json");
     assert_eq!((printed.status, printed.err.as_str()), (0, ""));
     let (mut figure, _) = lab::open::link("cap?v=2&mode=cp&len=2s").expect("a link");
     let entry = figure.entry();
@@ -21,7 +21,7 @@ fn a_curve_is_an_array_of_points_that_the_page_also_has() {
         assert_eq!(printed["measures"]["failed"]["mean"].as_f64(), mean);
         assert_eq!(printed["runs"], 16);
     }
-    let csv = bivalent("sweep cap?mode=cp&len=2s --curve loss --csv").out;
+    let csv = bivalent("sweep cap?v=2&mode=cp&len=2s --curve loss --csv").out;
     assert!(csv.starts_with("loss,runs,failed_mean,failed_low,failed_high,stale_mean,"), "{csv}");
     assert!(
         csv.contains(",stale_high,correct_mean,correct_low,correct_high,retried_mean,"),
@@ -38,7 +38,7 @@ fn a_curve_that_does_not_exist_is_refused_with_the_reason() {
         ("sweep cap?mode=ap --curve et", "et has no effect"),
         ("sweep bivalence --curve len", "has no curves"),
         ("sweep cap --curve loss --seeds 0..3", "cannot be used with"),
-        ("sweep cap?len=3600s&rate=100 --curve loss", "too long to sample"),
+        ("sweep cap?v=2&len=3600s&rate=100 --curve loss", "too long to sample"),
         ("sweep cap", "--seeds"),
     ] {
         let printed = bivalent(line);
@@ -49,7 +49,8 @@ fn a_curve_that_does_not_exist_is_refused_with_the_reason() {
 
 #[test]
 fn a_surprising_fall_is_explained() {
-    let explains =
-        |link| bivalent(&format!("sweep {link} --curve lat")).out.contains("only a finished write");
+    let explains = |link| {
+        bivalent(&format!("sweep {link}&v=2 --curve lat")).out.contains("only a finished write")
+    };
     assert_eq!(["cap?mode=ap", "cap?mode=cp&len=2s"].map(explains), [true, false]);
 }

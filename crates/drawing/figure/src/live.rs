@@ -176,7 +176,7 @@ impl Figure {
     pub fn start<D: Diagram>(link: &Link, events: u64) -> Self {
         let defaults: Params = Box::new(TypedParams::<D>(Default::default()));
         let link = settings::repaired(link, D::ENTRY, &defaults, events);
-        Self::resolve(D::ENTRY, &defaults, &link, events)
+        Self::resolve(D::ENTRY, &defaults, &link, events).performed_if_edited(&link, &defaults)
     }
 
     /// Creates the figure of a run, and adds a warning for each invalid intervention in `ev`.

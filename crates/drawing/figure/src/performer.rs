@@ -4,9 +4,13 @@
 
 use crate::Entry;
 use params::Link;
+use std::sync::OnceLock;
 
 /// Returns the performer for an opened link, or `None` if its text is no scenario of the diagram.
 pub type Compiler = fn(&'static Entry, &Link) -> Option<Box<dyn Performer>>;
+
+/// The compiler with which this program opens [edited](Link::is_edited) links.
+pub static COMPILER: OnceLock<Compiler> = OnceLock::new();
 
 /// Performs one scenario.
 pub trait Performer {
@@ -14,6 +18,9 @@ pub trait Performer {
     /// length again, unless their ids are among the reader's `own`. Returns `None` if the text is
     /// invalid even with its author's settings.
     fn perform(&self, wanted: &Link, own: &[String]) -> Option<Performed>;
+    /// Performs the scenario with the settings of the opened link, which is `edited` as it was written.
+    /// Returns `None` if the text is invalid, or if the edit has changed the interventions.
+    fn perform_edited(&self, edited: &Link) -> Option<Performed>;
     /// Returns true if the text compiles, although its author's own run misses an expectation.
     fn fails_as_written(&self) -> bool;
 }

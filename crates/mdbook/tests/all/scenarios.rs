@@ -281,3 +281,18 @@ fn an_expectation_that_only_the_hidden_write_meets_gives_a_warning() {
     let [warning] = <[_; 1]>::try_from(warnings.take()).expect("one warning");
     assert!(warning.line == 8 && warning.message.contains("hidden write"), "{warning:?}");
 }
+
+#[test]
+fn an_edited_link_and_a_second_run_are_performed_unless_perform_is_off() {
+    let text = format!("{LINK}\nAlice writes 1 at A\nBob reads at B\nexpect Bob reads 1");
+    let plain = scenario::compile(&text, catalogue::ENTRIES).expect("a scenario").link;
+    let link = scenario::permalink(&plain, &text, catalogue::ENTRIES).expect("a short text");
+    let claim = "expect = both: event: read node=c2 value=1";
+    for lines in
+        [[&*format!("{link}&lat=500ms"), "against = &seed=2"], [&link, "against = &lat=500ms"]]
+    {
+        html(&[lines[0], lines[1], claim]);
+        let unmet = error(&[lines[0], lines[1], "perform = false", claim]).message;
+        assert!(unmet.contains("event: expected"), "{unmet}");
+    }
+}

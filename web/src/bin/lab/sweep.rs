@@ -13,7 +13,7 @@ use lab::sweep::{
     self, Outcome, Outcomes, Plan, PlotOptions, ResultOptions, Row, SuggestedParam, SweepRequest,
     WorstCriterion,
 };
-use params::Spec;
+use params::{Link, Spec};
 use svg::Coloring;
 use wasm_bindgen::prelude::*;
 
@@ -47,7 +47,7 @@ impl Sweep {
     /// Fails if the link names no known diagram.
     #[wasm_bindgen(unchecked_return_type = "wire.Offer[]")]
     pub fn parameters(&self, link: &str) -> Result<JsValue, JsError> {
-        let (figure, warnings) = lab::open::link(&sweep::literal_link(link).0)?;
+        let (figure, warnings) = lab::open::link(link)?;
         // A value that causes a new warning conflicts with the run's other settings.
         let is_compatible = |id: &str, value: &String| {
             let mut link = figure.link(false);
@@ -93,7 +93,6 @@ impl Sweep {
     #[expect(clippy::needless_pass_by_value, reason = "wasm-bindgen cannot borrow a string array")]
     #[wasm_bindgen(unchecked_return_type = "wire.Planned")]
     pub fn plan(&mut self, link: &str, seeds: &str, vary: Vec<String>) -> Result<JsValue, JsValue> {
-        let (figure, _) = lab::open::link(&sweep::literal_link(link).0).map_err(JsError::from)?;
         let count: Option<u64> = seeds.trim().parse().ok();
         let Some(count) = count.filter(|count| (1..=params::LARGEST).contains(count)) else {
             let text = format!("{seeds:?}");
@@ -102,7 +101,7 @@ impl Sweep {
         };
         let vary = vary.iter().filter_map(|text| SweepRequest::parse_vary(text)).collect();
         let request = SweepRequest { seeds: 0..count, vary, runs_max: RUNS_MAX };
-        let plan = Plan::new(&figure, request).map_err(|error| match error {
+        let plan = Plan::new(&Link::parse(link).0, request).map_err(|error| match error {
             sweep::Error::Value { key, problem } => field_error(key, &problem),
             other => JsValue::from(JsError::from(other)),
         })?;
@@ -157,6 +156,7 @@ impl Sweep {
                     .filter_map(|code| sweep::status_from_code(*code as i64))
                     .collect(),
                 complete,
+                link: None,
             });
             runs = rest;
         }

@@ -308,11 +308,10 @@ mod tests {
     }
 
     fn run_sweep_with_seeds(seeds: u64, link: &str, vary: &[&str]) -> (Plan, Outcomes) {
-        let (figure, _) = open::link(&crate::sweep::literal_link(link).0).expect("a link");
         let vary =
             vary.iter().map(|text| SweepRequest::parse_vary(text).expect("values")).collect();
         let request = SweepRequest { seeds: 0..seeds, vary, runs_max: SweepRequest::RUNS_MAX };
-        let plan = Plan::new(&figure, request).expect("a plan");
+        let plan = Plan::new(&Link::parse(link).0.literal(), request).expect("a plan");
         let outcomes = (0..plan.run_count()).map(|index| run(&plan, index).ok()).collect();
         (plan, outcomes)
     }
@@ -470,7 +469,7 @@ mod tests {
                 }
                 let metrics = |link: &str| {
                     let (figure, _) =
-                        open::link(&crate::sweep::literal_link(link).0).expect("a link");
+                        open::link(&Link::parse(link).0.literal().to_string()).expect("a link");
                     let report = figure.report();
                     assert!(report.verdicts.iter().all(|verdict| verdict.id != chart.id));
                     report.metrics.into_iter().map(|metric| metric.id).collect::<Vec<_>>()

@@ -2,18 +2,18 @@
 //!
 //! A *link* is a diagram's id with its parameters, and a *setting* is one combination of the varied
 //! parameters' values. Runs are numbered by setting and then by seed, so the runs of one setting
-//! have consecutive indices.
+//! have consecutive indices. Each run is that of the sweep's link with its values and its seed.
 
 use super::{Error, Shard};
 use crate::open;
-use figure::Figure;
-use figure::{Chart, FIRST_VERSION, Former, Verdict};
+use figure::{Chart, Figure, Verdict};
 use i18n::{tr, translate};
-use params::{Kind, Link, Spec, Version, Warning};
+use machine::Time;
+use params::{Kind, Link, Spec, Warning};
 use serde::Serialize;
 use std::ops::Range;
 
-/// The seeds and parameter values to sweep. All other values come from the base figure.
+/// The seeds and parameter values to sweep. All other values come from the link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SweepRequest {
     /// The seeds that every setting runs with.
@@ -40,7 +40,7 @@ impl SweepRequest {
 /// The complete list of a sweep's settings and seeds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// The base link, without a seed.
+    /// The permalink of the link's own settings, without a seed.
     pub link: String,
     /// The seeds that every setting runs with.
     pub seeds: Range<u64>,
@@ -57,8 +57,10 @@ pub struct Plan {
 pub struct Setting {
     /// The value of each varied parameter.
     pub values: Vec<String>,
-    /// The link, without a seed.
+    /// The permalink, without a seed. A single run may have other times: see [`super::Outcome::link`].
     pub link: String,
+    /// The sweep's link as it was written, with these values and without a seed.
+    pub written: Link,
     /// The metrics.
     pub metrics: Vec<Column>,
     /// The verdicts. Each is measured as the share of runs in which it holds.
@@ -113,21 +115,13 @@ impl Plan {
         }
     }
 
-    /// Builds the grid of settings, with `figure` as the base.
+    /// Builds the grid of settings for a link.
     ///
     /// # Errors
-    /// Fails if a parameter or value is invalid, the diagram has no seed or no metrics, or the
-    /// number of runs is out of range.
-    pub fn new(figure: &Figure, request: SweepRequest) -> Result<Self, Error> {
-        Self::of_link(figure, &figure.link(false), request)
-    }
-
-    /// Like [`Plan::new`], for a figure that was opened with the link `written`. The values that
-    /// this link sets stay fixed, even if their defaults follow a varied parameter.
-    ///
-    /// # Errors
-    /// Fails as [`Plan::new`] does.
-    pub fn of_link(figure: &Figure, written: &Link, request: SweepRequest) -> Result<Self, Error> {
+    /// Fails if a parameter or value is invalid, the diagram is unknown or has no seed or no metrics,
+    /// or the number of runs is out of range.
+    pub fn new(link: &Link, request: SweepRequest) -> Result<Self, Error> {
+        let figure = &open::entry(&link.diagram)?.open(link);
         let mut vary: Vec<(String, Vec<String>)> = Vec::new();
         for (key, values) in &request.vary {
             let (spec, values) = parse_values(figure, key, values)?;
@@ -137,27 +131,26 @@ impl Plan {
             vary.push((spec.id.to_owned(), values));
         }
         let seed_spec = figure.entry().seed().ok_or(Error::NoSeed)?;
-        let mut link = figure.link(false);
-        link.pairs.retain(|(key, _)| key != seed_spec.id);
         let mut plan = Self {
-            link: link.to_string(),
+            link: Link { scenario: link.scenario.clone(), ..seedless_link(figure) }.to_string(),
             seeds: request.seeds,
             vary,
             settings: Vec::new(),
             warnings: Vec::new(),
         };
         plan.check(request.runs_max)?;
-        for spec in figure.entry().specs.iter().filter(|spec| is_set_by(written, spec)) {
-            if spec.id != seed_spec.id && link.pairs.iter().all(|(key, _)| key != spec.id) {
-                link.pairs.extend(figure.param_value(spec.id).map(|it| (spec.id.to_owned(), it)));
-            }
-        }
+        // Without `fp`, another seed is no visible edit, so a scenario keeps its times as in one run.
+        let shows_edits = link.fingerprint.is_some() || !plan.vary.is_empty();
+        let mut base = if shows_edits { link.clone().before_edit() } else { link.clone() };
+        base.moment = None;
+        base.pairs.retain(|(key, _)| !params::is_key_of(key, seed_spec.id));
         for values in plan.grid() {
-            let setting = plan.setting(&link, values)?;
+            let setting = plan.setting(&base, values)?;
             plan.settings.push(setting);
         }
+        plan.warnings.retain(|it| !figure.warnings().contains(it));
         if plan.settings.iter().all(|setting| setting.metrics.is_empty()) {
-            return Err(Error::NoMetrics(link.diagram));
+            return Err(Error::NoMetrics(base.diagram));
         }
         Ok(plan)
     }
@@ -209,11 +202,12 @@ impl Plan {
     fn setting(&mut self, base: &Link, values: Vec<String>) -> Result<Setting, Error> {
         let mut link = base.clone();
         for ((key, _), value) in self.vary.iter().zip(&values) {
-            link.pairs.retain(|(other, _)| other != key);
+            link.pairs.retain(|(other, _)| !params::is_key_of(other, key));
             link.pairs.push((key.clone(), value.clone()));
         }
-        let (figure, warnings) = open::link(&link.to_string())?;
-        self.warnings.extend(warnings);
+        let mut figure = open::entry(&link.diagram)?.open(&link);
+        self.warnings.extend(figure.take_warnings());
+        figure.seek(Time::ZERO);
         let (report, claims) = (figure.report(), figure.entry().claims);
         let main_run_metrics = report.metrics.into_iter().filter(|metric| !metric.is_auxiliary);
         let metrics = main_run_metrics.map(|metric| Column {
@@ -227,12 +221,10 @@ impl Plan {
             let label = claim.map_or(label, |(_, text)| translate(text).to_owned());
             Column { id: id.to_owned(), label, unit: tr!("% of runs").to_owned() }
         });
-        let mut link = figure.link(false);
-        let seed_spec = figure.entry().seed().ok_or(Error::NoSeed)?;
-        link.pairs.retain(|(key, _)| key != seed_spec.id);
         Ok(Setting {
             values,
-            link: link.to_string(),
+            link: seedless_link(&figure).to_string(),
+            written: link,
             metrics: metrics.collect(),
             verdicts: verdicts.collect(),
         })
@@ -306,20 +298,18 @@ impl Setting {
     /// # Errors
     /// Fails if the link names no known diagram, or a diagram without a seed.
     pub fn open(&self, seed: u64) -> Result<Figure, Error> {
-        let (mut link, _) = Link::parse(&self.link);
+        let mut link = self.written.clone();
         let entry = open::entry(&link.diagram)?;
         link.pairs.push((entry.seed().ok_or(Error::NoSeed)?.id.to_owned(), seed.to_string()));
         Ok(entry.open(&link))
     }
 }
 
-/// Returns true if a link writes a parameter, or gives it the former default of its version.
-fn is_set_by(link: &Link, spec: &Spec) -> bool {
-    let is_former_default = |&(diagram, id, former): &(&str, &str, Former)| {
-        diagram == link.diagram && id == spec.id && matches!(former, Former::Default(_))
-    };
-    link.pairs.iter().any(|(key, _)| params::is_key_of(key, spec.id))
-        || (link.version == Version::First && FIRST_VERSION.iter().any(is_former_default))
+/// Returns the full permalink of a figure's run, without its seed.
+pub(super) fn seedless_link(figure: &Figure) -> Link {
+    let mut link = figure.link(false);
+    link.pairs.retain(|(key, _)| figure.entry().seed().is_none_or(|seed| key != seed.id));
+    link
 }
 
 fn distinct_by_id<'a>(all: impl Iterator<Item = &'a Column>) -> Vec<&'a Column> {

@@ -1,5 +1,6 @@
 //! Computes one run of a sweep and records its outcome.
 
+use super::plan::seedless_link;
 use super::{Error, Plan};
 use figure::image;
 use figure::metric::Amount;
@@ -14,6 +15,8 @@ pub struct Outcome {
     pub verdicts: Vec<VerdictStatus>,
     /// False if a limit stopped the run early, or lost one of its requests or messages.
     pub complete: bool,
+    /// The run's permalink, if its seed has given its script other times than the setting's link has.
+    pub link: Option<String>,
 }
 
 /// The outcomes by run index, with `None` for runs that have not been computed here.
@@ -35,6 +38,8 @@ pub fn run(plan: &Plan, index: usize) -> Result<Outcome, Error> {
         values: setting.metrics.iter().map(|column| amount(&column.id)).collect(),
         verdicts: setting.verdicts.iter().map(|column| status(&report, &column.id)).collect(),
         complete: !figure.is_incomplete_at(figure.now()),
+        link: (seedless_link(&figure).to_string() != setting.link)
+            .then(|| figure.short_link(false).to_string()),
     })
 }
 

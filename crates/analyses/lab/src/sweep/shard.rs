@@ -46,8 +46,15 @@ struct ShardFile<'a> {
     runs: Vec<RunJson<'a>>,
 }
 
-/// A run's index, its exact values, and its verdicts (0 holds, 1 violated, 2 unknown).
-type RunJson<'a> = (usize, &'a [Option<Amount>], Vec<u64>);
+/// A run's index, its exact values, its verdicts (0 holds, 1 violated, 2 unknown), and its own
+/// [link](Outcome::link). A file has only permalinks, so that every later release can merge it.
+#[derive(Serialize)]
+struct RunJson<'a>(
+    usize,
+    &'a [Option<Amount>],
+    Vec<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")] Option<&'a str>,
+);
 
 #[derive(Serialize)]
 struct SweepJson<'a> {
@@ -89,8 +96,9 @@ fn has_valid_checksum(text: &str) -> bool {
 #[must_use]
 pub fn format_shard(plan: &Plan, shard: Shard, outcomes: &Outcomes) -> String {
     let runs = outcomes.iter().enumerate().filter_map(|(index, outcome)| {
-        let Outcome { values, verdicts, .. } = outcome.as_ref()?;
-        Some((index, &values[..], verdicts.iter().copied().map(status_code).collect()))
+        let Outcome { values, verdicts, link, .. } = outcome.as_ref()?;
+        let verdicts = verdicts.iter().copied().map(status_code).collect();
+        Some(RunJson(index, values, verdicts, link.as_deref()))
     });
     let mut text = json(&ShardFile {
         bivalent: VERSION,
@@ -376,9 +384,11 @@ fn parse_plan(sweep: &Value) -> Result<Plan, ShardError> {
     // The size is checked before `grid` allocates every combination.
     plan.check(SweepRequest::RUNS_MAX)?;
     for (values, setting) in plan.grid().into_iter().zip(array(&sweep["settings"])?) {
+        let link = link(&setting["link"])?;
         plan.settings.push(Setting {
             values,
-            link: link(&setting["link"])?,
+            written: Link::parse(&link).0,
+            link,
             metrics: columns(&setting["readout"])?,
             verdicts: columns(&setting["verdicts"])?,
         });
@@ -420,6 +430,7 @@ fn parse_run(plan: &Plan, run: &Value) -> Result<(usize, Outcome), ShardError> {
         verdicts: verdicts.collect::<Result<_, ShardError>>()?,
         // Incomplete runs were already reported when the shard was computed.
         complete: true,
+        link: run.get(3).map(text).transpose()?,
     };
     let (setting, _) = plan.setting_and_seed(index);
     if outcome.values.len() != setting.metrics.len()

@@ -55,7 +55,10 @@ impl WorstCriterion {
             }
         }
         let Some((_, seed, run)) = worst else { return Ok(None) };
-        let link = setting.open(seed)?.short_link(false).to_string();
+        let link = match &run.link {
+            Some(link) => link.clone(),
+            None => setting.open(seed)?.short_link(false).to_string(),
+        };
         let value = metric_index.and_then(|metric_index| run.values[metric_index]);
         let description = match (verdict_index, value) {
             (Some(verdict_index), _) => run.verdicts[verdict_index].as_str().to_owned(),

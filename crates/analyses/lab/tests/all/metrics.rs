@@ -18,9 +18,8 @@ fn links() -> Vec<String> {
 }
 
 fn run_sweep(link: &str, seeds: std::ops::Range<u64>) -> (Plan, Outcomes) {
-    let (figure, _) = open::link(&sweep::literal_link(link).0).expect("a link");
     let request = SweepRequest { seeds, vary: Vec::new(), runs_max: SweepRequest::RUNS_MAX };
-    let plan = Plan::new(&figure, request).expect("a plan");
+    let plan = Plan::new(&params::Link::parse(link).0.literal(), request).expect("a plan");
     let outcomes = (0..plan.run_count()).map(|index| sweep::run(&plan, index).ok()).collect();
     (plan, outcomes)
 }

@@ -4,6 +4,9 @@
 //! The checksum distinguishes an edited link from a link that replays differently. It hashes the
 //! link's text and not the parsed parameters, so it stays valid when a release parses a value
 //! differently. Shared links store both halves, so this encoding must never change.
+//!
+//! An edit makes the times of a scenario obsolete. A link with a scenario therefore keeps its old
+//! checksum, without a fingerprint, until the scenario is performed again.
 
 use super::{Link, Version};
 use xxhash_rust::xxh64::Xxh64;
@@ -24,9 +27,42 @@ impl ShortHash {
     }
 }
 
-/// Returns the value of `fp` for this link and the fingerprint of its run.
-pub(super) fn write(link: &Link, run: ShortHash) -> String {
-    settings_check(link).0.into_iter().chain(run.0).map(char::from).collect()
+impl Link {
+    /// Returns true if the link has a scenario, and its checksum shows an edit.
+    #[must_use]
+    pub fn is_edited(&self) -> bool {
+        self.scenario.is_some() && self.edited_from.is_some() && !self.is_edit_of(self)
+    }
+
+    /// Returns true if the link had the settings and the interventions of `other` before its edit.
+    #[must_use]
+    pub fn is_edit_of(&self, other: &Self) -> bool {
+        self.edited_from == Some(settings_check(other))
+    }
+
+    /// Returns the link with a checksum that will show any change of its settings.
+    #[must_use]
+    pub fn before_edit(self) -> Self {
+        let edited_from = self.edited_from.or_else(|| Some(settings_check(&self)));
+        Self { fingerprint: None, edited_from, ..self }
+    }
+}
+
+/// Returns the value of `fp`, if the link has one.
+pub(super) fn write(link: &Link) -> Option<String> {
+    let hashes = match link.fingerprint {
+        Some(run) => vec![settings_check(link), run],
+        None => vec![link.edited_from.filter(|_| link.scenario.is_some())?],
+    };
+    Some(hashes.into_iter().flat_map(|hash| hash.0).map(char::from).collect())
+}
+
+/// Extracts the checksum from a value of `fp`, if the link has a scenario and was edited.
+pub(super) fn earlier_checksum(link: &Link, value: &str) -> Option<ShortHash> {
+    let checksum = ShortHash(*value.trim().to_ascii_lowercase().as_bytes().first_chunk()?);
+    let is_valid = checksum.0.iter().all(|digit| DIGITS.contains(digit));
+    let is_edited = link.fingerprint.is_none() && checksum != settings_check(link);
+    (is_valid && is_edited && link.scenario.is_some()).then_some(checksum)
 }
 
 /// Extracts the run's fingerprint from a value of `fp`. Returns `None` if the link's settings were

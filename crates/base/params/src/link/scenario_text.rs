@@ -1,6 +1,6 @@
 //! The link key `scenario`: the text from which a link was compiled, compressed like the key `z`.
 //!
-//! The text never decides the run. A figure performs it again when a reader changes a setting.
+//! The text decides the run only after a setting has changed, through a control or by an edit.
 
 use super::{Link, compression, warning};
 use crate::Warning;

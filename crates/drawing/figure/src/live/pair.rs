@@ -33,7 +33,8 @@ impl Pair {
 }
 
 /// Returns the link of a pair's second run. If `against` starts with `&` or with a key, it lists
-/// only the keys that differ from the link `first`, which must be [resolved](Figure::opened).
+/// only the keys that differ from the link `first`, which must be [resolved](Figure::opened). Those
+/// keys count as an edit, after which a scenario is performed again.
 #[must_use]
 pub fn second_link(first: &str, against: &str) -> String {
     let text = against.trim();
@@ -41,7 +42,7 @@ pub fn second_link(first: &str, against: &str) -> String {
     let Some(changes) = text.strip_prefix('&').or(has_only_keys.then_some(text)) else {
         return against.to_owned();
     };
-    let (link, _) = Link::parse(first);
+    let link = Link::parse(first).0.before_edit();
     format!("{}?{}", link.diagram, link.query_with(changes))
 }
 

@@ -1,4 +1,4 @@
-//! Performs a link's scenario again whenever the reader changes a setting.
+//! Performs a link's scenario again if the link was edited, and whenever the reader changes a setting.
 //!
 //! The reader's settings are kept apart from those of the shown run, which also has derived ones,
 //! such as a longer election timeout. Each change therefore derives those settings again.
@@ -8,7 +8,7 @@ use super::experiment::resting_time;
 use super::pending_seek::EAGER_SLICES;
 use super::{Figure, SLICE, migration};
 use crate::names::node;
-use crate::performer::{Compiler, Performed, Performer};
+use crate::performer::{COMPILER, Compiler, Performed, Performer};
 use crate::{Entry, RunTarget, ScenarioStatus, sentences};
 use i18n::tr;
 use machine::Time;
@@ -60,15 +60,55 @@ impl Scenario {
 }
 
 impl Figure {
+    /// Returns the figure of the performed scenario if the opened `link` was edited, and else this one.
+    pub(super) fn performed_if_edited(self, link: &Link, defaults: &Params) -> Self {
+        let Some(compiler) = COMPILER.get().filter(|_| link.is_edited()) else { return self };
+        crate::linking::SCENARIOS.require();
+        let opened = self.link_with_text(link);
+        let performed = compiler(self.entry, &opened).and_then(|it| it.perform_edited(link));
+        let Some(Performed { link: run, deviation }) = performed else { return self };
+        let link = Link {
+            version: run.version,
+            example: None,
+            pairs: run.pairs,
+            ev: run.ev,
+            notes: if deviation.is_none() { run.notes } else { String::new() },
+            since: run.since.or(link.since),
+            moment: run.moment.or(link.moment),
+            scenario: opened.scenario,
+            edited_from: None,
+            ..link.clone()
+        };
+        let mut figure = Self::resolve(self.entry, defaults, &link, self.events);
+        // The new link no longer has the mistakes in the edited settings.
+        let mut mistakes = self.warnings;
+        mistakes.retain(|it| !Link::is_common_key(&it.key) && !figure.warnings.contains(it));
+        figure.link_warning_count += mistakes.len();
+        figure.warnings.splice(..0, mistakes);
+        figure.timing.edit_deviation = deviation;
+        figure
+    }
+
+    /// Returns sentences about the run of an edited link, if it lacks the outcome of its scenario.
+    pub fn edit_deviation(&self) -> Option<String> {
+        self.timing.edit_deviation.clone().map(|text| self.names.applied(text))
+    }
+
+    /// Returns the link to the run that `link` has just opened, with that link's scenario.
+    fn link_with_text(&self, link: &Link) -> Link {
+        // The figure writes its links as `v=2`, so the text must name its own version.
+        let scenario = link.scenario.clone().map(|text| match link.version {
+            Version::First => ScenarioText::new(ScenarioText::stored(text.as_str())),
+            _ => text,
+        });
+        Link { moment: self.opened().moment, scenario, ..self.link(false) }
+    }
+
     /// Makes the reader's changes perform the scenario that the figure's `link` carries, if any.
     /// Call it directly after opening that link.
     pub fn follow_scenario(&mut self, link: &Link, compiler: Compiler) {
-        let Some(mut text) = link.scenario.clone() else { return };
-        // The figure writes its links as `v=2`, so the text must name its own version.
-        if link.version == Version::First {
-            text = ScenarioText::new(ScenarioText::stored(text.as_str()));
-        }
-        let opened = Link { moment: link.moment, scenario: Some(text.clone()), ..self.link(false) };
+        let opened = self.link_with_text(link);
+        let Some(text) = opened.scenario.clone() else { return };
         let Some(performer) = compiler(self.entry, &opened) else {
             self.warnings.insert(self.link_warning_count, ScenarioText::damage_warning());
             self.link_warning_count += 1;
@@ -76,7 +116,7 @@ impl Figure {
         };
         let (wanted, opened) = (self.params.clone(), (self.params.clone(), opened));
         let (origin, own, status) = (None, Vec::new(), None);
-        let needs_check = performer.fails_as_written();
+        let needs_check = link.is_edited() || performer.fails_as_written();
         let scenario = Scenario { text, performer, opened, wanted, origin, own, status };
         self.timing.stop_stretching();
         self.timing.scenario = Some(Box::new(scenario));

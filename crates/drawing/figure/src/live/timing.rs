@@ -17,6 +17,9 @@ pub struct Timing {
     /// The scenario that each change of settings performs again, until the reader changes the
     /// interventions.
     pub scenario: Option<Box<Scenario>>,
+    /// Sentences about what happened in place of the author's outcome, after an edited link's scenario
+    /// was performed. Their ids are marked.
+    pub edit_deviation: Option<String>,
     /// The second run. The two runs share a clock, so neither may stretch its script. Each may
     /// still have a scenario.
     pub pair: Option<Box<Pair>>,
