@@ -283,3 +283,19 @@ fn a_solved_exercise_survives_a_reload_until_it_is_reset() {
     browser.reload();
     wait_for("the author's run", "!figure.figure.working && find('.reset').hidden");
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_footer_of_a_figure_with_controls_is_below_its_instruction() {
+    for screen in [Screen::DESKTOP, Screen::PHONE] {
+        let browser = open(&BrowserConfig::new(screen, Theme::Light));
+        browser.run(OPEN_FOLDS, &[]);
+        let gap = "const element = document.querySelector('#fig-lease-cost bivalent-figure');
+            element.scrollIntoView();
+            const box = (css) => element.shadowRoot?.querySelector(css)?.getBoundingClientRect();
+            if (!box('.copy-link button')?.height) return null;
+            return { pixels: box('.foot').top - box('figcaption').bottom }";
+        let pixels = &browser.wait_for("the footer", gap)["pixels"];
+        assert!(pixels.as_f64().is_some_and(|pixels| pixels >= -0.5), "{pixels}");
+    }
+}
