@@ -214,7 +214,8 @@ impl Document {
                 || !dictionary.matches(it).is_empty()
         };
         let is_mentioned = || dictionary.mentions(&self.text).iter().any(|it| !it.1.is_common);
-        if self.items.iter().take(NAMED_MAX).any(is_setting) || is_mentioned() {
+        let has_sign = product.reading.signs.iter().any(|it| self.has_any(&it.any));
+        if has_sign || self.items.iter().take(NAMED_MAX).any(is_setting) || is_mentioned() {
             return Ok(others);
         }
         let message =
