@@ -12,6 +12,9 @@ use std::{env, fs};
 /// Stories of version 0.2.0 whose highlights version 0.3.0 no longer draws.
 const REDRAWN: &str = "tests/compatibility/files-0.2.0/stories/redrawn.toml";
 
+/// The words that an upgrade step removes from an expected result, because no read had tested them.
+const UNTESTED_CLAIM: &str = ", but the history is still linearizable";
+
 /// The kinds of recorded files, by release.
 const FOLDERS: [(&str, &[&str]); 8] = [
     ("0.2.0", &["stories", "incidents", "lessons"]),
@@ -32,7 +35,7 @@ fn recorded_stories(release: &str, kind: &str) -> Vec<(String, story::Story)> {
     let files = fs::read_dir(folder).expect(kind).map(|file| file.expect("a file"));
     for file in files.filter(|file| file.path().extension().is_some_and(|it| it == "toml")) {
         let name = format!("{release}/{kind}/{}", file.file_name().display());
-        let text = fs::read_to_string(file.path()).expect(&name);
+        let text = fs::read_to_string(file.path()).expect(&name).replace(UNTESTED_CLAIM, "");
         let current = root().join("content").join(kind).join(file.file_name());
         let current = fs::read_to_string(current).unwrap_or_default();
         let sources = text.split("[[examples]]").skip(1);

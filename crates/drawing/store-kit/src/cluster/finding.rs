@@ -127,8 +127,8 @@ impl StoreFinding {
                 Headline::new(Tone::Violated, tr!("Not linearizable"), sentence).plainly(plain)
             }
             Self::NotAvailable(last) => {
-                // A history without an answer is linearizable, but says nothing about the store.
-                let is_tested = linearizable.holds_or_waits() && report.total().answered > 0;
+                // A history in which no read has returned a value has tested nothing.
+                let is_tested = linearizable.holds_or_waits() && report.has_answered_read();
                 let request = &report.operations()[last];
                 let remarks = describe_missing_leader(report, request).into_iter();
                 let sentence = remarks
