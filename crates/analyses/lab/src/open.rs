@@ -5,7 +5,7 @@ use figure::{Entry, Figure};
 use i18n::tr;
 use params::{Link, Warning};
 
-/// The error for a link that names no known diagram, or that a later release has written.
+/// The error for a link that names no known diagram, or whose version is unknown.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LinkError {
     /// The link has no diagram id. The field is a valid id, for the message's example.
@@ -17,18 +17,18 @@ pub enum LinkError {
     /// No diagram has this id.
     #[error("{}", figure::unknown_diagram(ENTRIES, .0))]
     UnknownDiagram(String),
-    /// The link's version is newer than this release. The field is the message.
+    /// The link's version is invalid, or newer than this release. The field is the message.
     #[error("{0}")]
-    NewerVersion(String),
+    UnknownVersion(String),
 }
 
 /// Opens a link. Also returns the warnings about invalid link values.
 ///
 /// # Errors
-/// Fails if the link names no known diagram, or has a newer version.
+/// Fails if the link names no known diagram, or has an unknown version.
 pub fn link(text: &str) -> Result<(Figure, Vec<Warning>), LinkError> {
     let (link, mut warnings) = Link::parse(text);
-    link.check_version().map_err(LinkError::NewerVersion)?;
+    link.check_version().map_err(LinkError::UnknownVersion)?;
     let mut figure = entry(&link.diagram)?.open(&link);
     warnings.extend(figure.take_warnings());
     Ok((figure, warnings))

@@ -95,7 +95,7 @@ impl Step {
     /// Returns the link that opens the step's run with the panes of its view.
     fn link_to_open(&self) -> Result<String, LinkError> {
         let (link, _warnings) = params::Link::parse(&self.link);
-        link.check_version().map_err(LinkError::NewerVersion)?;
+        link.check_version().map_err(LinkError::UnknownVersion)?;
         Ok(open::entry(&link.diagram)?.link_for_view(link, self.view.as_deref()).to_string())
     }
 
