@@ -300,7 +300,7 @@ fn message_cue(sender: NodeId, (sent, due): (Time, Time), msg: &Msg) -> Cue {
             Some(Fact::new(FactKind::MajorityAccepted).with("value", value)),
         ),
         Msg::Paxos(Message::Query) => (tr!("{name} sends “{label}” to stay up to date."), None),
-        _ => (tr!("{name} sends “{label}” to all the others."), None),
+        _ => (tr!("{name} sends “{label}”."), None),
     };
     let cue = Cue::new(CueKind::FirstMessage, sent, text).until(due);
     cause.into_iter().fold(cue, Cue::stating)

@@ -22,6 +22,7 @@ const STATES: &[CueKind] = &[
     CueKind::Introduction,
     CueKind::Opening,
     CueKind::Start,
+    CueKind::Blocked,
     CueKind::Unaware,
     CueKind::Threat,
     CueKind::ThreatAvoided,

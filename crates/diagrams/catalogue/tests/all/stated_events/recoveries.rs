@@ -1,10 +1,11 @@
-//! The rules for recoveries, for the arrival of values, and for the system that a narration is about.
+//! The rules for recoveries, for changes of a server's state or belief, for the arrival of values,
+//! and for the system that a narration is about.
 
 use super::reading::Place;
 use super::rule::Condition::{Event, System};
 use super::rule::{Claim, Rule};
-use super::run::{Fate, Request};
-use figure::TraceKind::{Crash, Network, Restart, Server};
+use super::run::{Fate, Message, Request};
+use figure::TraceKind::{Crash, Network, Pause, Restart, Resume, Server, Suspected, Trusted};
 
 /// The beginnings of the messages that copy values without naming them in the trace.
 const BULK_COPIES: [&str; 3] = ["snapshot", "exchange", "log up to"];
@@ -44,6 +45,36 @@ pub const RULES: &[Rule] = &[
     Rule(
         "{nodes} (times|time) out, and (enters|enter) degraded mode",
         Event(|it| have_logged(it, "takes itself for a minority")),
+    ),
+    Rule(
+        "{node} is granted a lease of {any}",
+        Event(|it| just_sent(it).any(|m| it.names(0, &m.to) && m.starts_with(&["lock granted"]))),
+    ),
+    Rule(
+        "A majority elects {node} for term {n}",
+        Event(|it| it.happens(Server, it.text(0), &format!("leads term {}", it.text(1)))),
+    ),
+    Rule(
+        "The storage accepts {data} from {node}{any}",
+        Event(|it| {
+            let mut writes =
+                it.messages().filter(|m| it.names(1, &m.from) && m.carries(&it.data(0)));
+            writes.any(|message| message.has_arrived(it.now))
+        }),
+    ),
+    Rule(
+        "(|Node ){node} (pauses, so it cannot renew its lease|pauses and falls silent)",
+        Event(|it| it.happens(Pause, it.text(0), "")),
+    ),
+    Rule("(|Node ){node} resumes(|, and {any})", Event(|it| it.happens(Resume, it.text(0), ""))),
+    Rule("(After {any} of silence,|Node) {node} suspects that {node} has crashed", Event(suspects)),
+    Rule(
+        "Node {node} (hears of {node} again, and stops suspecting it|stops suspecting {node})",
+        Event(|it| it.happens(Trusted, it.text(0), &format!("trusts {}", it.text(1)))),
+    ),
+    Rule(
+        "But {node} is up",
+        Event(|it| it.passage.place != Place::Cue || !it.run.was_down(it.text(0), it.now, it.now)),
     ),
     Rule("{any} lock (service|with token|until){any}", System(has_lock_service)),
 ];
@@ -112,4 +143,15 @@ fn has_lock_service(claim: &Claim<'_>) -> bool {
     let is_narration = matches!(claim.passage.place, Place::Cue | Place::Transcript);
     let has_lock = || claim.run.messages.iter().any(|it| it.body == "request the lock");
     !is_narration || has_lock() && claim.figure.param_value("kind").is_none_or(|it| it == "lease")
+}
+
+/// Returns the messages that are sent at the time of the sentence.
+fn just_sent<'a>(claim: &'a Claim<'_>) -> impl Iterator<Item = &'a Message> {
+    claim.run.sent(claim.now, claim.now)
+}
+
+/// Returns true if the node in the last hole but one begins to suspect the node in the last hole.
+fn suspects(claim: &Claim<'_>) -> bool {
+    let [.., by, of] = claim.holes else { return false };
+    claim.happens(Suspected, by, &format!("suspects {of}"))
 }
