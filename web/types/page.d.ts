@@ -34,7 +34,7 @@ export type LanguageChoice = { language: string; translation?: Translation };
 /** The options with which a figure opens. */
 export type FigureOptions = {
   /** The class of the figure's module. It must be in the figure's language. */
-  Player: (new (link: string, second?: SecondRun) => module.Player) & Pick<typeof module.Player, "successor_view">;
+  Player: (new (link: string, second?: SecondRun) => module.Player) & Pick<typeof module.Player, "successor_view" | "is_edited">;
   /** The name of that module. The default is the diagram's id. */
   module?: string;
   language?: Language;

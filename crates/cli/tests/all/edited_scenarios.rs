@@ -48,7 +48,10 @@ fn every_command_performs_an_edited_link() {
     let picture = |arguments: String| bivalent(&format!("render {arguments} --no-link")).out;
     assert!(picture(edited).replace(' ', "") == picture(slow.clone()).replace(' ', ""));
     let pair = |second: &str| picture(format!("{link} --against {second} --observer B"));
-    assert!(pair("&lat=200ms").contains("<svg") && pair("&lat=200ms") == pair(&slow));
+    // An observer needs the same election timeout in both runs.
+    assert!(
+        pair("&lat=30ms").contains("<svg") && pair("&lat=30ms") == pair(&compiled("&lat=30ms"))
+    );
     let unchecked = link.rsplit_once("&fp=").expect("a checksum").0;
     for link in [&link, unchecked] {
         let line =

@@ -58,7 +58,8 @@ fn a_link_without_a_checksum_keeps_its_times() {
     ] {
         let [with_text, without] = [link.trim(), plain.trim()].map(|link| {
             let steps = "[[examples.steps]]\nat = '0.5s'\ncaption = 'Bob reads.'";
-            let toml = format!("[[examples]]\ntitle = 'Lag'\nlink = '{link}'\n{steps}");
+            let toml =
+                format!("version = 2\n[[examples]]\ntitle = 'Lag'\nlink = '{link}'\n{steps}");
             fs::write(&story, toml).expect("a file");
             let expand = |arg: &str| {
                 if arg == "STORY" { story.display().to_string() } else { arg.replace("LINK", link) }
