@@ -288,7 +288,7 @@ fn a_history_is_still_linearizable_only_after_a_read_has_returned_a_value() {
     let link =
         "cap?v=1&mode=cp&pace=manual&clients=2&part=none&len=2s&homes=ends&ev=ic1-1@0.6,pDE@0.85";
     for (reads, is_tested) in [("ic2-0@1.25", false), ("ic1-0@1,ic2-0@1.25", true)] {
-        let out = crate::call::call(&["run", &format!("{link},{reads}"), "--json"], b"").out;
+        let out = call(&["run", &format!("{link},{reads}"), "--json"], b"").out;
         assert!(out.contains("requests was refused"), "{out}");
         assert_eq!(out.contains("still linearizable"), is_tested, "{out}");
     }
