@@ -8,6 +8,7 @@ use figure::LegendSymbol;
 use i18n::tr;
 use machine::NodeSet;
 use protocols::store::client::{Process, ProcessDisk};
+use scene::label::is_free;
 use scene::{Color, Hit, Point, Rect, Scene, Shape, Style, TextStyle};
 use sim::ProcessState;
 use store_kit::cluster::shared_view;
@@ -29,19 +30,34 @@ fn draw_badge(at: Point, scene: &mut Scene) -> Rect {
     Rect::around(at, BADGE_RADIUS, BADGE_RADIUS)
 }
 
+/// Returns the centre of a replica's badge. It is at a corner, because names and tags are at the
+/// sides, and it faces away from the other processes, to which messages travel.
+fn badge_place(scene: &Scene, replica: Point, (all, radius): (&[Point], f32)) -> Point {
+    let reach = (0.75 * radius).max(2.0 * BADGE_RADIUS);
+    let corners = [(1.0, -1.0), (-1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)];
+    let corners = corners.map(|(x, y)| replica.offset(x * reach, y * reach));
+    let is_clear = |at: &Point| is_free(scene, Rect::around(*at, BADGE_RADIUS, BADGE_RADIUS));
+    let remoteness = |at: &Point| all.iter().map(|it| it.distance(*at)).sum::<f32>() as u32;
+    corners.into_iter().max_by_key(|at| (is_clear(at), remoteness(at))).unwrap_or(replica)
+}
+
 /// Draws the view into the whole scene.
 pub fn draw(context: &mut DrawContext<'_, Pacelc>, zoom: f32, scene: &mut Scene) {
     let area = scene.bounds();
     scene.rect(area, 0.0, Style::fill(Color::Surface));
-    context.draw_view(shared_view::CLUSTER, area, zoom, scene);
-    let Some(members) = in_sync_set(context.run) else { return };
+    let members = in_sync_set(context.run);
     let label = tr!("The in-sync replica set, as the controller has recorded it");
     let hit = |rect| Hit::pointer_only(PacelcTarget::InSync, label, rect).symbol("in-sync");
-    let (positions, radius) = context.monitor.ring();
-    for member in members.iter() {
-        // The badge sits on the rim, below the label of the replica's role.
-        let badge = draw_badge(positions[member.index()].offset(radius, -0.35 * radius), scene);
-        scene.add_hit(hit(badge));
+    let marks = |scene: &mut Scene, layout: (&[Point], f32)| {
+        for member in members.iter().flat_map(|it| it.iter()) {
+            let badge = draw_badge(badge_place(scene, layout.0[member.index()], layout), scene);
+            scene.add_hit(hit(badge));
+        }
+    };
+    let view = (shared_view::CLUSTER, area, zoom);
+    context.monitor.draw_marked_view(context.run, view, context.play, &marks, scene);
+    if members.is_none() {
+        return;
     }
     let footer = context.monitor.cluster_footer();
     let swatch = Point::new(footer.x + 8.0, footer.center().y + 1.0);

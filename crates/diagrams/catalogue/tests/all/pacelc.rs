@@ -4,6 +4,7 @@ use crate::helpers::{achieved, amount, finish, measured, run, violated};
 use figure::{Figure, Frame, Metric, Verdict};
 use machine::Time;
 use scene::{Scene, Target};
+use scene_checks::Legibility;
 
 /// The links of the four switch positions, with the class of each.
 const SWITCHES: [(&str, &str); 4] = [
@@ -189,6 +190,30 @@ fn the_cluster_view_marks_the_in_sync_set() {
         let marks = scene.hits.iter().filter(|hit| hit.symbol == "in-sync").count();
         assert_eq!(marks, members + 1, "one badge for each member and the caption, at {seconds} s");
     }
+}
+
+#[test]
+fn no_mark_of_the_in_sync_set_covers_a_text_of_the_kafka_incident() {
+    let incident =
+        content::incidents::all().iter().find(|it| it.id == "kafka-2013").expect("Kafka");
+    let mut covered = Vec::new();
+    for story in incident.stories() {
+        let played = story.play(&[&catalogue::pacelc::ENTRY], |step| {
+            for (width, height) in [(902.0, 460.0), (640.0, 450.0), (358.0, 400.0)] {
+                let mut scene = Scene::default();
+                step.figure.draw(Frame { width, height, view: step.view, zoom: 1.0 }, &mut scene);
+                let problems = scene.covered_texts();
+                for mark in scene.hits.iter().filter(|hit| hit.symbol == "in-sync") {
+                    let center = mark.rect.center();
+                    let place = format!("({:.0}, {:.0})", center.x, center.y);
+                    let own = problems.iter().filter(|it| it.ends_with(&place));
+                    covered.extend(own.map(|it| format!("step {}, {width} px: {it}", step.number)));
+                }
+            }
+        });
+        played.expect("a valid story");
+    }
+    assert_eq!(covered, [""; 0]);
 }
 
 #[test]

@@ -68,7 +68,13 @@ pub struct ViewInput<'a> {
     pub label: &'a dyn Fn(u32) -> String,
     /// The function that returns the token of the message with an id. It searches the run too.
     pub token: &'a dyn Fn(u32) -> cast::Value,
+    /// The diagram's own marks on the replicas of the cluster view.
+    pub marks: Marks<'a>,
 }
+
+/// A function that draws on the replicas, given their centres and their radius. It is called after
+/// their names are written, and before their annotations and the messages.
+pub type Marks<'a> = &'a dyn Fn(&mut Scene, (&[Point], f32));
 
 impl ViewInput<'_> {
     /// Draws a [`shared_view`] into `area`. Returns the layout if the view is the cluster, which is

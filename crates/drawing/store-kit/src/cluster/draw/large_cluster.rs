@@ -74,6 +74,7 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, play: Playback<'_>, scene: &mut S
     network.draw(scene, &mut |scene| {
         view.draw_titles(scene);
         clients.iter().for_each(|client| view.draw_lost_writes(scene, client));
+        (input.marks)(scene, (&view.layout.positions, view.layout.radius));
         view.annotate_replicas(scene);
     });
     view.focus_around_selection(scene);

@@ -3,7 +3,7 @@
 use super::ClusterMonitor;
 use crate::cluster::analysis::newest_value;
 use crate::cluster::config::{self, Run, names};
-use crate::cluster::draw::{ViewInput, server};
+use crate::cluster::draw::{Marks, ViewInput, server};
 use crate::cluster::store::ObservableStore;
 use diagram_kit::lanes::longest_span;
 use diagram_kit::network::Actor;
@@ -62,9 +62,22 @@ impl ClusterMonitor {
         play: Playback<'_>,
         scene: &mut Scene,
     ) {
-        if let Some(layout) =
-            self.with_view_input(run, zoom, |input| input.draw_view(view, area, play, scene))
-        {
+        self.draw_marked_view(run, (view, area, zoom), play, &|_, _| {}, scene);
+    }
+
+    /// Draws a view like [`Self::draw_view`], with the diagram's own marks on the replicas.
+    pub fn draw_marked_view<S: ObservableStore>(
+        &mut self,
+        run: &Run<S>,
+        (view, area, zoom): (usize, Rect, f32),
+        play: Playback<'_>,
+        marks: Marks<'_>,
+        scene: &mut Scene,
+    ) {
+        let draw = |input: &ViewInput<'_>| {
+            ViewInput { marks, ..*input }.draw_view(view, area, play, scene)
+        };
+        if let Some(layout) = self.with_view_input(run, zoom, draw) {
             self.layout = layout;
         }
     }
@@ -123,13 +136,8 @@ impl ClusterMonitor {
             messages_since: self.snapshot.at.saturating_sub(run.trail().span()),
             label: &|id| Self::message_label(run, id),
             token: &|id| self.message_token(run, id),
+            marks: &|_, _| {},
         })
-    }
-
-    /// Returns the positions and the radius of the replicas in the most recently drawn cluster
-    /// view.
-    pub fn ring(&self) -> (&[Point], f32) {
-        self.layout.ring(self.snapshot.servers)
     }
 
     /// Returns the row under the most recently drawn cluster, in which a diagram may add a key.
