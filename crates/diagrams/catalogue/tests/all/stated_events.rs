@@ -29,7 +29,21 @@ const RUNS: u32 = 570;
 const UNCOVERED_MAX: usize = 30;
 
 /// Runs in which the usual sentence would be false.
-const HARD_CASES: [&str; 17] = [
+const HARD_CASES: [&str; 21] = [
+    // The write outlasts the run, and each attempt so far has found A down.
+    "cap?v=1&part=none&pace=manual&timeout=400ms&tries=5&len=1s&homes=ends&ev=xA@0.03,ic1-1@0.05",
+    // The first attempt is lost at random, but A is down anyway.
+    "guardian?v=2&on=on&n=3&et=auto&loss=19%&jitter=0%&crash=11&clients=2&pace=manual&timeout=200ms\
+     &tries=5&values=ordered&len=3.719s&homes=A.C&ev=tA@0.02,ic1-1@0.488,pA@0.688,tC@0.738,\
+     ic1-1@1.519,ic2-0@2.619",
+    // Some attempts are lost between A and the storage.
+    "guardian?v=2&guard=fencing&n=3&et=auto&lat=15ms&loss=32%&jitter=0%&crash=21&clients=2\
+     &pace=manual&timeout=200ms&tries=5&values=ordered&len=3.959s&homes=A.C\
+     &ev=tA@0.02,ic1-1@0.45,pA@1.528,tC@1.578,ic1-1@1.678,ic2-0@2.778",
+    // A waits for replies throughout, so the lost retries do not matter.
+    "guardian?v=2&guard=masking&on=on&et=auto&loss=28%&jitter=0%&clients=2&pace=manual\
+     &timeout=200ms&tries=5&values=ordered&len=3.702s&homes=A.C\
+     &ev=tA@0.02,ic1-1@0.45,pA@1.352,tC@1.402,ic1-1@1.502,ic2-0@2.602",
     // A gets the first attempt, and is down for the last.
     "guarantees?v=2&example=three-services&lat=93ms&loss=10%&crash=8&len=4.192s\
      &ev=ic1-1@0.632,ic2-0@0.965,ic1-1@1.414,ic2-0@2.492",

@@ -73,11 +73,14 @@ pub const RULES: &[Rule] = &[
     Rule(
         "The retry failed too",
         Detail(|it, attempt| {
-            // One reason must not stand for attempts of which only some have reached their server.
+            // A request is not said to have missed its server, if another attempt has reached it.
             let all = it.run.attempts(attempt.request, it.now);
             let loss = |it: &Attempt<'_>| it.message.loss.filter(|_| it.message.ended <= it.until);
             let is_alike = all.iter().all(|other| loss(other).is_some() == loss(attempt).is_some());
-            attempt.is_retry && attempt.request.has_failed(it.now) && is_alike
+            let misses = "(The network lost the request from Client {any}\
+                          |{node} was down, and did not receive the request)";
+            let is_general = is_alike || it.beside(misses).is_none();
+            attempt.is_retry && attempt.request.has_failed(it.now) && is_general
         }),
     ),
     Rule(

@@ -126,10 +126,11 @@ fn can_end(claim: &Claim<'_>, attempt: &Attempt<'_>, ending: &str) -> bool {
     let events = claim.run.past(attempt.until);
     let is_own = |it: &&Message| it.from == attempt.request.client && it.has_arrived(attempt.until);
     match ending {
-        "request lost" => losses().filter(is_random).any(Message::is_request),
-        "answer lost" => losses().filter(is_random).any(|it| !it.is_request()),
+        // Servers also pass requests and answers to each other.
+        "request lost" => losses().filter(is_random).any(|it| !it.to.starts_with('c')),
+        "answer lost" => losses().filter(is_random).any(|it| !it.from.starts_with('c')),
         "blocked by the partition" => losses().any(|it| it.loss == Some(Cut)),
-        "replica down" => losses().any(|it| it.loss == Some(Down)),
+        "replica down" => losses().any(|it| claim.run.was_down(&it.to, it.ended, it.ended)),
         "crash before the answer" => {
             events.since(attempt.message.sent).of_kind(TraceKind::Crash).next().is_some()
         }
