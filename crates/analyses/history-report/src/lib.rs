@@ -157,8 +157,8 @@ impl ImportedHistory {
 
     /// Continues the search for about `steps` steps.
     pub fn advance(&mut self, steps: u64) -> Progress {
-        // The checks of the guesses come first, and each then frees its memory.
-        if let Some(Guess { checker, .. }) = self.loaded.guesses.first_mut() {
+        if self.due_guess().is_some() {
+            let checker = &mut self.loaded.guesses[0].checker;
             let is_done = checker.advance(steps) == Progress::Done;
             if is_done || !matches!(checker.status(), Status::Unknown(_)) {
                 let Guess { checker, is_stricter, doubt } = self.loaded.guesses.remove(0);
@@ -168,7 +168,18 @@ impl ImportedHistory {
             return Progress::Working;
         }
         let progress = self.loaded.checker.advance(steps);
-        if self.doubt().is_some() { Progress::Done } else { progress }
+        match self.due_guess() {
+            Some(_) => Progress::Working,
+            None if self.doubt().is_some() => Progress::Done,
+            None => progress,
+        }
+    }
+
+    /// Returns the guess that must be checked before there can be a verdict. A stricter
+    /// interpretation matters only after a pass, so it never delays a violation.
+    fn due_guess(&self) -> Option<&Guess> {
+        let has_passed = || self.loaded.checker.status() == Status::Holds;
+        self.loaded.guesses.first().filter(|guess| !guess.is_stricter || has_passed())
     }
 
     /// Returns the reason to withhold the checker's verdict, with the option that settles it.
@@ -176,6 +187,9 @@ impl ImportedHistory {
         let status = self.loaded.checker.status();
         if matches!(status, Status::Unknown(_)) || !self.coverage.has_evidence() {
             return None;
+        }
+        if let Some(guess) = self.due_guess() {
+            return Some(&guess.doubt);
         }
         let disagrees = |guess: &&CheckedGuess| {
             guess.status != status && (status == Status::Holds || !guess.is_stricter)

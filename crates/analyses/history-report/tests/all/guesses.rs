@@ -1,7 +1,7 @@
 //! A pass that rests on a guess is unknown, and its message names the option that settles it.
 
 use crate::doubts::{HOLDS, VIOLATED, assert_settled, assert_verdict, outcome};
-use crate::sequence::edn;
+use crate::sequence::{checked, edn};
 use consistency::import::Interface;
 
 const MODEL: [&str; 2] = ["model", "Model"];
@@ -120,4 +120,10 @@ fn the_level_of_the_page_applies_only_to_transactions() {
     let (stale, level) = (edn("ok write 1; ok read nil"), [("isolation", "serializable")]);
     assert!(outcome(&stale, &level, Interface::Page).starts_with(VIOLATED));
     assert_verdict(&stale, &level, "error");
+}
+
+#[test]
+fn a_guess_does_not_delay_a_violation() {
+    let ops = "info add 1; info add 2; ok add 3; ok read nil -> [1]";
+    assert_eq!(checked("auto", ops).steps(), checked("g-set", ops).steps());
 }

@@ -15,7 +15,7 @@ use i18n::tr;
 use std::rc::Rc;
 
 /// The steps of the search for a linearization of a set: a constant part, and a part for each
-/// operation. The search precedes the requested check, so it must not use up the time.
+/// operation. The search can take exponential time, and the user has not asked for it.
 const SET_STEPS_BASE: u64 = 200_000;
 const SET_STEPS_PER_OP: u64 = 100;
 
