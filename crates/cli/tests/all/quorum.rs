@@ -143,7 +143,7 @@ fn a_node_can_have_any_name_that_a_table_accepts() {
         (["2001:db8::10", "2001:db8::21", "fe80::22", "::1"], true),
         (["0.db.example", "1.db.example", "2.db.example", "3.db.example"], true),
         (["192.0.2.1:7000", "192.0.2.1:7001", "192.0.2.1:7002", "192.0.2.1:7003"], false),
-        (["Old office", "1st floor", "East US (Virginia)", "a+b"], false),
+        (["office", "1st floor", "East US (Virginia)", "a+b"], false),
     ] {
         let [client, a, b, c] = hosts;
         let table = format!("{client},{a},14ms\n{client},{b},73ms\n{client},{c},162ms\n");

@@ -278,6 +278,9 @@ fn rtt(number: Number, unit: Option<Unit>, legs: u64) -> Option<Rtt> {
 /// Returns a name without its quotes, its Markdown and a colon after it.
 pub(super) fn label(cell: &str) -> &str {
     let cell = unquote(cell);
+    if cell.parse::<std::net::Ipv6Addr>().is_ok() {
+        return cell;
+    }
     let markdown_link =
         cell.strip_prefix('[').and_then(|rest| rest.strip_suffix(')')?.split_once("]("));
     let cell = markdown_link.map_or(cell, |(text, _)| text);
