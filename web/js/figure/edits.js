@@ -147,6 +147,20 @@ export class Edits {
     if (detour === "example" && !this.hasOwnHome) this.#home = null;
   }
 
+  /**
+   * Starts a detour to a link.
+   * @param {string | Link} link
+   * @param {Detour} [detour]
+   * @param {boolean} [scroll] false to leave the page where it is
+   */
+  openLink(link, detour = "example", scroll = true) {
+    const { figure } = this;
+    this.depart(detour, String(link));
+    figure.markTouched();
+    figure.open(link);
+    if (scroll) figure.root.scrollIntoView({ block: "start", behavior: figure.still ? "auto" : "smooth" });
+  }
+
   /** Leaves the detour for its home. Returns false if it has none, as when a link has opened it. */
   returnHome() {
     const [figure, home] = [this.figure, this.#home];

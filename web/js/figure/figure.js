@@ -490,18 +490,6 @@ export class Figure extends EventTarget {
     return deeds;
   }
 
-  /**
-   * @param {string | Link} link a link that the reader follows
-   * @param {import("./edits.js").Detour} [detour]
-   * @param {boolean} [scroll] false to leave the page where it is
-   */
-  openLink(link, detour = "example", scroll = true) {
-    this.notes?.edits.depart(detour, String(link));
-    this.markTouched();
-    this.open(link);
-    if (scroll) this.root.scrollIntoView({ block: "start", behavior: this.still ? "auto" : "smooth" });
-  }
-
   /** Opens the dialog of links and files. */
   share() {
     return this.later("share");

@@ -125,7 +125,7 @@ export class Notes {
     const example = examples.find((it) => it.id === id);
     if (!example) return;
     const { link, at, view } = example.steps[index];
-    this.figure.openLink(index ? new Link(link).with({ t: at / 1e6, view: view || null }) : new Link(entry.id).with({ example: id }));
+    this.edits.openLink(index ? new Link(link).with({ t: at / 1e6, view: view || null }) : new Link(entry.id).with({ example: id }));
     // A step can share its link and its moment with an opening or with another example's step.
     if (index) guide.openStep(example, index);
   }

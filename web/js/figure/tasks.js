@@ -95,7 +95,7 @@ export class Tasks {
   #replaySolution() {
     const [figure, solution] = [this.#figure, this.#solution];
     if (!solution) return;
-    figure.openLink(solution, "task", figure.root.getBoundingClientRect().top < 0);
+    figure.notes?.edits.openLink(solution, "task", figure.root.getBoundingClientRect().top < 0);
     figure.replay.playToLinkedMoment();
   }
 
@@ -114,7 +114,7 @@ export class Tasks {
   /** @param {Task} task */
   #start(task) {
     const figure = this.#figure;
-    figure.openLink(this.#firstScene(task), "task", figure.root.getBoundingClientRect().top < 0);
+    figure.notes?.edits.openLink(this.#firstScene(task), "task", figure.root.getBoundingClientRect().top < 0);
     this.#begin(task);
     this.#bar.el.focus({ preventScroll: true });
   }

@@ -49,7 +49,7 @@ export class Below {
     const link = new Link(event.target.closest("[data-link]")?.dataset.link ?? "");
     if (link.diagram !== this.figure.entry.id || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    this.figure.openLink(link);
+    this.figure.notes?.edits.openLink(link);
     this.figure.root.scrollIntoView();
     this.figure.status(tr("The run is open."));
   }
