@@ -8,7 +8,7 @@ use crate::tools::{conda_install, npm_install, pip_install};
 use anyhow::Result;
 use std::path::PathBuf;
 
-/// Docusaurus, KaTeX, MathJax, MyST, React, reveal.js, Vite and VitePress.
+/// Docusaurus, KaTeX, MathJax, React, reveal.js, Vite and VitePress.
 /// MathJax stays at version 3, which the recipe of MkDocs Material loads.
 const NPM: &str = include_str!("../hosts/package.json");
 const NPM_LOCK: &str = include_str!("../hosts/package-lock.json");
@@ -16,7 +16,7 @@ const NPM_LOCK: &str = include_str!("../hosts/package-lock.json");
 /// The Python of MkDocs and Sphinx, from conda-forge. The system's can be too old for Sphinx.
 const PYTHON: &str = "python=3.15.1\npip";
 
-/// MkDocs Material, and Sphinx with myst-parser and Furo.
+/// MkDocs Material, MyST, and Sphinx with myst-parser and Furo.
 const REQUIREMENTS: &str = include_str!("../hosts/requirements.txt");
 
 /// Quarto and Typst, from conda-forge.
@@ -46,9 +46,9 @@ pub fn command_folders() -> [PathBuf; 2] {
 /// # Errors
 /// Fails if Node.js or micromamba is missing, or if a package cannot be installed.
 pub fn install() -> Result<()> {
-    npm_install("hosts/npm", "Docusaurus, MyST, Vite and the other hosts from npm", NPM, NPM_LOCK)?;
+    npm_install("hosts/npm", "Docusaurus, Vite and the other hosts from npm", NPM, NPM_LOCK)?;
     conda_install(&python_environment(), "Python from conda-forge", PYTHON)?;
-    pip_install(&python_environment(), "MkDocs Material and Sphinx from PyPI", REQUIREMENTS)?;
+    pip_install(&python_environment(), "MkDocs Material, MyST and Sphinx from PyPI", REQUIREMENTS)?;
     conda_install(&conda_environment(), "Quarto from conda-forge", CONDA)
 }
 
