@@ -120,7 +120,10 @@ fn a_failed_read_is_blamed_only_on_the_faults_that_took_the_majority() {
         let settings = "catch-up=on&hold=100ms&part=none&pace=manual&values=ordered&jitter=0%";
         let cues = run(&format!("modes?{settings}&{faults}")).narration().cues;
         let text = &cues.iter().rfind(|cue| cue.text.contains("3's read")).expect("a failure").text;
-        let end = format!("D was in degraded mode. {cause} had left D without a majority.");
+        // With message loss, the first attempt never reaches D.
+        let refusal =
+            if faults.contains("loss") { "degraded mode (1)" } else { "D was in degraded mode" };
+        let end = format!("{refusal}. {cause} had left D without a majority.");
         assert!(text.ends_with(&end), "{text}");
     }
 }
