@@ -282,8 +282,7 @@ fn a_leaf_that_is_not_chosen_predicts_the_run_that_chooses_it() {
             figure.seek(Time::s(7));
             chosen.seek(Time::s(7));
             let expected = leaf(&mut chosen, id);
-            let units = [" % stale reads", " % of answered reads are stale"];
-            assert!(units.iter().any(|unit| expected.contains(unit)), "{expected}");
+            assert!(expected.contains(" answered reads are stale"), "{expected}");
             assert_eq!(leaf(&mut figure, id), expected, "{faults}");
         }
     }
