@@ -88,7 +88,11 @@ export class TaskBar {
       true,
       `✓ ${tr("Task completed")}`,
       success || goal,
-      changes.length ? tr("Your changes: {changes}.", { changes: changes.join("; ") }) : "",
+      changes.length
+        ? tr("Your changes: {changes}.", {
+            changes: changes.reduce((others, next) => tr("{others}; {next}", { others, next }, "list of changes")),
+          })
+        : "",
     );
   }
 

@@ -101,10 +101,16 @@ pub fn format_rounded(value: f64) -> String {
 pub fn dollars(value: f64) -> String {
     // A larger value would round to a million.
     if value < 995_000.0 {
-        format!("${}", format_rounded(value))
+        let (value, decimals) = rounded(value);
+        dollars_and_cents(value, decimals)
     } else {
         tr!("${amount} million", amount = format_rounded(value / 1e6))
     }
+}
+
+/// Formats a cost with at least `decimals` places. Cents have two places, as in $536.60.
+fn dollars_and_cents(value: f64, decimals: u32) -> String {
+    format!("${}", number::decimal(value, if decimals == 1 { 2 } else { decimals }))
 }
 
 /// Formats the parts of a cost. Where [`dollars`] would seem to give another sum, the large parts
@@ -124,7 +130,7 @@ pub fn dollar_parts<const N: usize>(parts: [f64; N]) -> [String; N] {
     let extra = [0.0, 1.0, 2.0].into_iter().find(adds_up).unwrap_or_default();
     round(extra).map(|(value, decimals)| match value {
         _ if extra < 1.0 || decimals <= place(value) => dollars(value),
-        ..1e6 => format!("${}", number::decimal(value, decimals as u32)),
+        ..1e6 => dollars_and_cents(value, decimals as u32),
         _ => {
             let amount = number::decimal(value / 1e6, (decimals + 6.0) as u32);
             tr!("${amount} million")
@@ -393,5 +399,16 @@ impl Costs {
             .into_iter()
             .filter_map(|lifetime| self.cached(params, kind, lifetime))
             .collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn cents_have_two_places() {
+        assert_eq!([1.5, 0.5, 0.012, 64.0].map(dollars), ["$1.50", "$0.50", "$0.012", "$64"]);
+        assert_eq!(dollars_and_cents(536.6, 1), "$536.60");
     }
 }

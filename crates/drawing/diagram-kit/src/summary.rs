@@ -140,6 +140,9 @@ pub fn draw_key(scene: &mut Scene, line: Rect, items: &[(Color, &str)]) {
     }
 }
 
+/// The gap between a picture and the note about its faults.
+const FAULT_NOTE_GAP: f32 = 5.0;
+
 /// Names message loss and crashes at the bottom of `area`, and returns the rest of it.
 pub fn draw_faults(loss: Ratio, has_crashes: bool, area: Rect, scene: &mut Scene) -> Rect {
     let (has_loss, loss) = (loss > Ratio::ZERO, Measurement::share(loss.as_f64()));
@@ -152,7 +155,7 @@ pub fn draw_faults(loss: Ratio, has_crashes: bool, area: Rect, scene: &mut Scene
     let style = scene.typography().note;
     let (rest, line) = area.split_top(area.h - style.font.line_height());
     scene.fit_text(line, &[&note], style);
-    rest
+    rest.split_top(rest.h - FAULT_NOTE_GAP).0
 }
 
 /// Outlines the place that the reader has chosen, if a control or another pane is beside the summary.

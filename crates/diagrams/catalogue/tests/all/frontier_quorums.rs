@@ -159,3 +159,15 @@ fn the_fault_sliders_of_the_search_end_earlier() {
     assert_eq!(figure.slider_end(index), params::percent(1));
     assert_eq!(figure.param_value("loss").as_deref(), Some("1%"));
 }
+
+#[test]
+fn a_phone_shows_both_quorum_sizes() {
+    for (w, r) in [(1, 1), (3, 3), (5, 4)] {
+        let scene = draw(&mut typed(&format!("w={w}&r={r}")), 0, PAGE_SIZES[1]);
+        let shown: Vec<_> = texts(&scene).iter().map(|text| text.replace(' ', "")).collect();
+        assert!(
+            shown.contains(&format!("W={w}")) && shown.contains(&format!("R={r}")),
+            "{shown:?}"
+        );
+    }
+}

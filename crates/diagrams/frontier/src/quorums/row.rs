@@ -216,9 +216,7 @@ impl Row<'_> {
             let at = Point::new(extent.right() - 7.0, extent.bottom() - 12.0);
             (format!("R = {}", sizes.read), at, style.end())
         };
-        if self.has_room_for_words() {
-            try_fit(scene, extent, at, &[&text], style);
-        }
+        try_fit(scene, extent, at, &[&text, &text.replace(' ', "")], style);
         let label = tr!("{label}: {value}", value = cities);
         scene.add_hit(Hit::pointer_only(target, label, extent).symbol(symbol));
     }
