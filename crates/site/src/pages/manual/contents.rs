@@ -75,6 +75,7 @@ const REFERENCE: &[Topic] = topics![
     "deploying": "Build the site and publish it on a static host.",
     "accessibility": "Keyboard use, alt text, the checks that were made and the known gaps.",
     "compatibility": "The links and interfaces that stay stable between releases.",
+    "upgrading": "The steps from release 0.9.0 to 0.10.0.",
     "translating": "Correct a translation of the site, or add a language.",
     "glossary": "Definitions of the technical terms.",
 ];
