@@ -4,7 +4,6 @@ use catalogue::ENTRIES;
 use content::lessons;
 use figure::metric::Amount;
 use figure::{Metric, Report};
-use lab::open;
 use lab::sweep::{self, Outcomes, Plan, ResultOptions, Shard, ShardMerger, SweepRequest};
 use serde_json::Value;
 
