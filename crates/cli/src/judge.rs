@@ -45,7 +45,8 @@ pub struct Args {
     init: Option<String>,
     /// The meaning of a read of nil from a register or a counter: check if
     /// it found no value, or skip if its result is unknown, as in Jepsen.
-    /// With auto and --init, a pass that depends on this meaning is unknown
+    /// With auto and --init, a pass that depends on this meaning is
+    /// unknown
     #[arg(long, verbatim_doc_comment, value_name = "MODE", default_value = "auto", hide_possible_values = true, value_parser = parsers::one_of(&NilReads::ALL))]
     nil_reads: NilReads,
     /// The field or column that holds the key, if its name is not key. With

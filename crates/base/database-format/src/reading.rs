@@ -1,7 +1,7 @@
 //! The format of a product's table `reading`, which says how to read its configurations.
 
-use crate::product::Settings;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 
 /// The rules by which a pasted text is read. Names are compared without letter case and separators.
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]
@@ -66,7 +66,7 @@ pub struct Sign {
     pub before: Vec<String>,
     /// The values of the settings that such a text omits.
     #[serde(default)]
-    pub defaults: Settings,
+    pub defaults: BTreeMap<String, String>,
     /// Strings of which the text and the command's arguments have none.
     #[serde(default)]
     pub unless: Vec<String>,

@@ -136,7 +136,7 @@ impl RttTable {
         };
         let all: Vec<_> = (0..self.names.len()).collect();
         // The looser matchers ignore punctuation, which tells 10.0.1.11 from 10.0.11.1.
-        let address = |name: &str| name.parse::<std::net::IpAddr>().ok();
+        let address = |name: &str| name.parse::<core::net::IpAddr>().ok();
         let has_address = |known: &str| address(known) == address(name) || has_word(known);
         let address_matchers: [&dyn Fn(&str) -> bool; 1] = [&has_address];
         for matcher in if address(name).is_some() { &address_matchers[..] } else { &matchers } {

@@ -85,7 +85,7 @@ fn run(load: Workload, seed: u64) -> Vec<HistoryEvent> {
                         RegisterOp::Write(value) => (old, register) = (register, *value),
                         RegisterOp::Cas(found, value) if *found == register => register = *value,
                         RegisterOp::Cas(..) | RegisterOp::RefusedCas(_) => {
-                            *op = RegisterOp::Read(register)
+                            *op = RegisterOp::Read(register);
                         }
                     }
                 }

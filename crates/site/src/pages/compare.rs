@@ -30,7 +30,7 @@ pub fn render(site: &Site<'_>) -> Result<String> {
         "examples": Vec::from_iter(examples),
         "diagram": catalogue::pacelc::ENTRY.id,
         "opening": products::OPENING,
-        "questions": Vec::from_iter(products::questions().map(|it| it.id())),
+        "questions": Vec::from_iter(products::questions().map(database_answers::Question::id)),
     });
     site.render(&PAGE, context! { a, b, content => content.to_string() })
 }

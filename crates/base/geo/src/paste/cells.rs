@@ -278,7 +278,7 @@ fn rtt(number: Number, unit: Option<Unit>, legs: u64) -> Option<Rtt> {
 /// Returns a name without its quotes, its Markdown and a colon after it.
 pub(super) fn label(cell: &str) -> &str {
     let cell = unquote(cell);
-    if cell.parse::<std::net::Ipv6Addr>().is_ok() {
+    if cell.parse::<core::net::Ipv6Addr>().is_ok() {
         return cell;
     }
     let markdown_link =
