@@ -22,6 +22,9 @@ use sim::{Intervention, PlannedIntervention, Setup, World};
 /// The number of latencies in which the voters decide with a timeout, despite a crash.
 const ROUNDS_MIN: u64 = 5;
 
+/// The length of the start's run, to which a lower latency returns.
+const START_LENGTH: Time = Time::ms(206);
+
 /// Returns the voters' rule, unless another protocol runs.
 pub fn rule(params: &Params) -> Option<Rule> {
     match Witness::of(params) {
@@ -59,10 +62,14 @@ pub fn follow_change(before: &Params, after: &mut Params) {
     }
 }
 
-/// Lengthens the run after a change of the latency, so that every edge has time to decide.
+/// Lengthens the run after a change of the latency, so that every edge has time to decide. A
+/// length that an earlier latency has required is taken back.
 pub fn follow_latency(before: &Params, after: &mut Params) {
     if after.voters && after.latency != before.latency && after.length == before.length {
-        after.length = after.length.max(after.latency * ROUNDS_MIN + voters::rest(after.latency));
+        let needed = |latency| latency * ROUNDS_MIN + voters::rest(latency);
+        let is_derived = before.length == needed(before.latency);
+        let own = if is_derived { before.length.min(START_LENGTH) } else { before.length };
+        after.length = own.max(needed(after.latency));
     }
 }
 

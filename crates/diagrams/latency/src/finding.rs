@@ -341,7 +341,7 @@ impl Outcome for Reads<'_> {
         let cause = || self.explanation().map(|it| it.cause);
         let caption = match self.finding {
             Finding::Answered(read, latency) => {
-                self.race_caption(read).or_else(cause).or_else(|| {
+                cause().or_else(|| self.race_caption(read)).or_else(|| {
                     let region = self.at.params.texts.sites().own_region_name();
                     let time = Measurement::duration(latency);
                     Some(tr!("At this level, the median read from {region} takes {time}."))

@@ -60,7 +60,12 @@ impl ReplicasOutcome<'_> {
 
 impl Outcome for ReplicasOutcome<'_> {
     fn kind(&self) -> OutcomeKind {
-        OutcomeKind::of(&self.finding)
+        let kind = OutcomeKind::of(&self.finding);
+        match self.finding {
+            // The replica may still notice this fault, unlike one that has ended.
+            Finding::Unnoticed(period) if period.end == self.at.report.now => kind.with(true),
+            _ => kind,
+        }
     }
 
     fn failures(&self) -> Vec<OutcomeKind> {
