@@ -159,7 +159,8 @@ fn the_answers_present_the_traps() {
         let answer = configured(arguments).answer(question).unwrap();
         assert_eq!((answer.answer, &*answer.runs[0].id), (Verdict::Yes, scenario), "{arguments}");
     }
-    assert_eq!(configured(strict).answer(LostWrite).unwrap().answer, Verdict::No);
+    // Real servers have lost a write in two failovers that followed each other closely.
+    assert_eq!(configured(strict).answer(LostWrite).unwrap().answer, Verdict::Possible);
 }
 
 #[test]

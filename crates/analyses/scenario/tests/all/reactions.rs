@@ -175,7 +175,8 @@ fn an_action_plays_to_its_effect() {
     }
     let mut figure = live(SCRIPT);
     figure.seek(figure.end());
-    assert_eq!(after(&mut figure, Change::Action(&crash), PAUSED), at(Time::s(3)));
+    // A crash at the end extends the run.
+    assert_eq!(after(&mut figure, Change::Action(&crash), PAUSED), (Time::s(3), PlayToConsequence));
 }
 
 #[test]

@@ -9,6 +9,7 @@ use crate::helpers::{assert_none, selected};
 use crate::random_runs::{bounded_run, example_links, random_link};
 use crate::stated_events::starts::drawn;
 use figure::{Cue, CueKind, Figure, TraceEvent, TraceKind};
+use machine::Time;
 use std::collections::BTreeMap;
 
 /// The number of runs of each diagram with a reader's faults, and again with random faults, with all
@@ -31,6 +32,7 @@ const STATES: &[CueKind] = &[
     CueKind::SuspicionsRepeat,
     CueKind::RequestsFail,
     CueKind::RequestsSucceed,
+    CueKind::RequestsStopped,
     CueKind::NoSuccess,
     CueKind::TcpStall,
     CueKind::QuicStall,
@@ -98,6 +100,18 @@ fn is_event_of(cue: &Cue, event: &TraceEvent) -> bool {
         || parties.iter().any(|it| servers.contains(it) || clients.contains(it))
 }
 
+/// Returns true if an event of the busy server can be the one that a caption reports. Its picture and
+/// its captions follow samples, so the event has happened since the previous sample.
+fn is_sampled_event_of(cue: &Cue, event: &TraceEvent) -> bool {
+    let words = match cue.kind {
+        CueKind::Crash => "the server crashes",
+        CueKind::Restart => "the server restarts",
+        CueKind::BreakerOpens => "the circuit breaker opens",
+        _ => return false,
+    };
+    event.text.starts_with(words) && event.at <= cue.at && cue.at <= event.at + Time::ms(100)
+}
+
 /// Checks a computed run, and keeps the first problem of each kind of caption.
 fn check(mut figure: Figure, problems: &mut BTreeMap<String, String>) {
     let mut trace = Vec::new();
@@ -113,9 +127,10 @@ fn check(mut figure: Figure, problems: &mut BTreeMap<String, String>) {
             let is_state = STATES.contains(&cue.kind) || has(&STATE_WORDS);
             let is_traced =
                 view == traced_view && !trace.is_empty() && !UNTRACED.contains(&cue.kind);
+            let is_reported = |it| is_event_of(&cue, it) || is_sampled_event_of(&cue, it);
             let problem = if has(&FORECASTS) {
                 "forecast"
-            } else if is_traced && !is_state && !trace.iter().any(|it| is_event_of(&cue, it)) {
+            } else if is_traced && !is_state && !trace.iter().any(is_reported) {
                 "no such event"
             } else {
                 continue;

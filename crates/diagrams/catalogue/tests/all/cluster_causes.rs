@@ -180,12 +180,13 @@ impl<'a> Case<'a> {
                 let is_end = |it: &&TraceEvent| {
                     is_at(it, self.claim.field("client")) && fact(it, "no-answer").is_some()
                 };
-                // A request that never ends has the cause of its last attempt that timed out.
+                // The cause describes one attempt, which ends at the client's next timeout.
                 let is_timeout =
                     |it: &TraceEvent| it.kind == Timeout && is_at(it, self.claim.field("client"));
                 let later = Past(self.claim.trace).since(self.at).0;
-                let end = later.iter().position(|it| is_end(&it));
-                let until_end = Past(&later[..end.or_else(|| later.iter().rposition(is_timeout))?]);
+                let end =
+                    later.iter().position(|it| is_end(&it) || is_timeout(it) && it.at > self.at);
+                let until_end = Past(&later[..end?]);
                 self.sent_now().any(|it| is_hop(it) && until_end.arrival(it).is_none())
             }
             "too-few-replies" => self.was_asked() && self.all_peers(|peer| self.awaits(peer)),

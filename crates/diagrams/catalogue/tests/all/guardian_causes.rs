@@ -258,7 +258,9 @@ impl<'a> Action<'a> {
                     is_at(it, self.node)
                         && (fact(it, "delete").is_some() || it.kind == Arrived && carries(it, "–"))
                 };
-                arrivals().any(|it| it.at == self.at) && between.0.iter().any(deletes)
+                // A paused replica handles the message when it resumes.
+                (arrivals().any(|it| it.at == self.at) || self.resumes())
+                    && between.0.iter().any(deletes)
             }
             "early-confirmation" => {
                 // The latest time that a slow clock allows for is the true time.

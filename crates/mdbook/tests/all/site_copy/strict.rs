@@ -32,7 +32,9 @@ fn a_false_claim_or_a_likely_mistake_fails_unless_strict_is_off() {
 fn an_untested_property_does_not_hold_even_if_strict_is_off() {
     let book = Book::new("untested");
     let build = |status| {
-        let block = format!("cap?mode=cp&pace=manual&part=none\nexpect = linearizable: {status}");
+        let block = format!(
+            "cap?example=none&mode=cp&pace=manual&part=none\nexpect = linearizable: {status}"
+        );
         build(&book, json!({ "strict": false }), &block)
     };
     assert!(build("holds").expect_err("no read").contains("expected holds, found waiting"));

@@ -108,7 +108,12 @@ pub const RULES: &[Rule] = &[
     Rule("Loss on {n} link(|s)", Event(|it| links(it, NETWORK) >= it.number(0))),
     Rule(
         "(lost|lost, retried|message lost|lost renewal|lost request|lost write)",
-        Event(|it| links(it, ON_THE_WAY) > 0),
+        // In the chain of `guardian`, the word is the last line of a wrapped invariant.
+        Event(|it| {
+            let mut lines = it.passage.sentences.array_windows();
+            lines.any(|[first, last]| first == "No confirmed write is" && last == "lost")
+                || links(it, ON_THE_WAY) > 0
+        }),
     ),
     Rule(
         "(blocked|blocked, retried|Blocked on {n} link|Blocked on {n} links|The partition blocked {any})",
