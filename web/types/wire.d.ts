@@ -2641,7 +2641,7 @@ doubts: Array<DatabaseDoubt>, };
  */
 export type DatabaseDoubt = {
 /**
- * The setting's name.
+ * The setting's name, or `version` for a version of the product that has a known anomaly.
  */
 setting: string,
 /**
