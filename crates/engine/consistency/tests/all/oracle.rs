@@ -159,7 +159,8 @@ fn prefix_ops<I: Clone>(history: &History<I>, events: u32) -> Vec<Op<I>> {
 /// the contradiction. If the model can enumerate its states, operations that ended before the
 /// witness are dropped, and any state may be the initial one.
 fn assert_minimal<M: Model>(model: &M, ops: &[Op<M::Op>], witness: &[u32]) {
-    let relaxed = |kept: &dyn Fn(u32) -> bool| {
+    // A dropped read has left the initial state as it was, so the checker may or may not rely on that state.
+    let relaxed = |trusts_start: bool, kept: &dyn Fn(u32) -> bool| {
         let starts = model.possible_starts();
         let begin = (0..).zip(ops).find(|(index, _)| kept(*index)).map_or(0, |(_, op)| op.call);
         let is_gone = |op: &Op<M::Op>| !starts.is_empty() && op.ret < begin;
@@ -175,14 +176,17 @@ fn assert_minimal<M: Model>(model: &M, ops: &[Op<M::Op>], witness: &[u32]) {
                 left.push(Interval { data, call: 0, ret: NEVER });
             }
         }
-        if ops.iter().any(is_gone) {
+        if ops.iter().any(|op| is_gone(op) && !(trusts_start && model.is_read(&op.data))) {
             return starts.iter().any(|start| is_linearizable(model, &start.init(), &left));
         }
         is_linearizable(model, &model.init(), &left)
     };
-    assert!(!relaxed(&|op| witness.contains(&op)));
+    assert!(!relaxed(true, &|op| witness.contains(&op)));
     for &omitted in witness {
-        assert!(relaxed(&|op| op != omitted && witness.contains(&op)), "{omitted} is not needed");
+        assert!(
+            relaxed(false, &|op| op != omitted && witness.contains(&op)),
+            "{omitted} is not needed"
+        );
     }
 }
 
