@@ -291,13 +291,13 @@ export class Player {
      */
     interventions(): wire.Intervened[];
     /**
-     * Returns true if the last drawn picture lacks a result that is still being computed.
-     */
-    is_provisional(): boolean;
-    /**
      * Returns true if a link has a scenario, and its checksum shows an edit.
      */
     static is_edited(link: string): boolean;
+    /**
+     * Returns true if the last drawn picture lacks a result that is still being computed.
+     */
+    is_provisional(): boolean;
     /**
      * Returns the warnings about invalid link values and about limits that the run has hit.
      */
