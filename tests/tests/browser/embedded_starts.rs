@@ -195,20 +195,15 @@ fn with_autoplay_a_start_plays_from_its_beginning() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_element_shows_the_sentence_of_its_page() {
     let reader = Reader::without_motion("cap/");
-    let refusal = {
-        let mut figure = runs::open("cap?mode=cp");
+    for query in ["?mode=cp", "?mode=cp&lat=120ms"] {
+        let mut figure = runs::open(&format!("cap{query}"));
         image::run_to_end(&mut figure);
-        figure.conclusion(figure.end())
-    };
-    for (query, sentence) in [("", "could not cross the partition"), ("?mode=cp", &refusal)] {
+        let sentence = &figure.conclusion(figure.end());
         reader.open_page(&format!("cap/{query}"));
         reader.wait_for_text(".caption .serif", sentence);
         let of_page =
             reader.run("return document.querySelector('.caption .serif').textContent", &[]);
         show(&reader, &format!("<bivalent-figure src='cap{query}'></bivalent-figure>"));
-        wait_until_true(
-            &reader,
-            &format!("shown('.summary')[0] && inside('.summary').textContent === {of_page}"),
-        );
+        wait_until_true(&reader, &format!("shown('.summary')[0]?.textContent === {of_page}"));
     }
 }

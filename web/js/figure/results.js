@@ -56,12 +56,15 @@ export class Results {
     controls.free(() => attribute(guide.caption.words, "data-aside", joinsCaption ? network : ""));
   }
 
-  /** A page hides the result's sentence if the caption tells the result. An embedded figure shows that caption in its place. */
+  /**
+   * A page hides the result's sentence if the caption tells the result. An embedded figure shows that caption in its place,
+   * unless it is an example's own introduction, whose second line would take room from the picture.
+   */
   #showSummary() {
     const { guide, page, panel, playing } = this.#figure;
     const { summary } = panel.headline;
     const isTold = summary.classList.toggle("told", guide.tellsResult);
-    const repeatsCaption = isTold && !page && !playing && !guide.guiding;
+    const repeatsCaption = isTold && !page && !playing && !guide.active;
     text(summary, repeatsCaption ? guide.caption.words.textContent : this.#report.headline.sentence);
   }
 
