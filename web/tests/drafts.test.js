@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { beforeEach, mock, test } from "node:test";
+import { beforeEach, test } from "node:test";
 import { DraftKeeper } from "../js/drafts/keeper.js";
 import { draftStore, DraftStore } from "../js/drafts/store.js";
 

@@ -66,7 +66,7 @@ test("a new entry does not overtake the waiting change of the entry before it", 
   pushAddress("?next");
   /** @type {unknown[]} */
   let left = [];
-  history.pushState = () => (left = [location.search, history.state]);
+  Object.assign(history, { pushState: () => (left = [location.search, history.state]) });
   wait(400);
   assert.deepEqual(left, ["?last", { isEdited: true }]);
 });

@@ -70,7 +70,9 @@ fn an_edited_link_is_performed_unless_perform_is_off() {
     };
     let is_performed = "seconds(figure) > 1 && figure.figure.report.scenario && !sentence()";
     follow(&element(""), &[("0", is_performed)]);
-    follow(&element("perform=false"), &[("0", "seconds(figure) > 0 && seconds(figure) < 0.5")]);
+    let ev = params::Link::parse(&link).0.ev;
+    let keeps_times = format!("['lat=500ms', 'ev={ev}&'].every(it => figure.link().includes(it))");
+    follow(&element("perform=false"), &[("0", &keeps_times)]);
 }
 
 #[test]

@@ -36,7 +36,7 @@ fn the_dialog_offers_links_and_embed_code() {
     reader.open_share_dialog();
     reader.assert_no_errors("with the dialog open");
     assert_eq!(shown(&reader, "dialog .copy > span"), ["Link", "HTML element"]);
-    assert_eq!(shown(&reader, "dialog button"), ["Copy", "Copy", "Close"]);
+    assert_eq!(shown(&reader, "dialog button"), ["Copy", "Copy", "Make a story", "Close"]);
     assert!(reader.is_shown("dialog a[href$='/docs/embedding/']"));
     assert_eq!(reader.count("dialog details a[href$='/docs/books/#mdbook']"), 1);
     let fields = "return [...document.querySelectorAll('.copy')].map(row => row.querySelector('input,textarea').value)";
