@@ -62,6 +62,7 @@ impl Visit {
         self.open("databases/", "#actions button");
         self.press("Share or embed", "dialog[open]");
         self.open("compare/", "canvas");
+        self.open("compare/?a=write/%23example=clock-skew&b=write/%23example=clock-skew", "canvas");
         self.open("incidents/kafka-2013/", ".narrated");
         for page in ["incidents/", "tours/", "chapter/", "docs/", "docs/links/", "read/"] {
             self.open(page, "h1");

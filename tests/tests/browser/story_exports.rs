@@ -176,7 +176,7 @@ fn share_saves_a_run_without_a_story_and_offers_the_story_that_is_being_edited()
     reader.type_into(".capture textarea", "My first step.");
     reader.press_named("Add this moment as a step");
     reader.press_named("Share");
-    reader.wait_for_text("dialog", "Share this story");
+    reader.wait_for_text("dialog", "Include the story");
     let link = reader.run("return document.querySelector('dialog [aria-label=Link]').value", &[]);
     assert!(link.to_string().contains("#story="), "{link}");
 

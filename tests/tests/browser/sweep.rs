@@ -25,7 +25,7 @@ fn table(reader: &Reader) -> Vec<String> {
 fn native_result(link: &str, seeds: u64, vary: &[&str], worst: &str) -> Value {
     let vary = vary.iter().map(|typed| SweepRequest::parse_vary(typed).expect("values")).collect();
     let request = SweepRequest { seeds: 0..seeds, vary, runs_max: SweepRequest::RUNS_MAX };
-    let plan = Plan::new(&params::Link::parse(link).0.literal(), request).expect("a plan");
+    let plan = Plan::new(&params::Link::parse(link).0, request).expect("a plan");
     let outcomes = (0..plan.run_count()).map(|index| run(&plan, index).ok()).collect();
     let options =
         ResultOptions { worst: Some(WorstCriterion::parse(worst)), ..ResultOptions::default() };
@@ -68,7 +68,7 @@ fn a_sweep_over_one_parameter_shows_a_plot_a_table_and_links() {
     reader.wait_for_text(".sweep .count", "8 runs completed.");
     reader.wait_for("a plot", "return document.querySelectorAll('.sweep svg a').length === 2");
 
-    let sweep = native_result("cap?len=2s", 4, &["n=3,5"], "p99");
+    let sweep = native_result("cap?v=2&len=2s", 4, &["n=3,5"], "p99");
     let rows = sweep["rows"].as_array().expect("rows").iter().map(|row| {
         let metrics = row["readout"].as_array().expect("metrics");
         let p99 = metrics.iter().find(|metric| metric["id"] == "p99").expect("p99");
