@@ -182,7 +182,7 @@ fn share_saves_a_run_without_a_story_and_offers_the_story_that_is_being_edited()
 
     reader.open_from_disk("run.html", &html.expect("text"));
     let caption = format!("{ROOT} return root?.querySelector('.authored')?.innerText");
-    assert!(reader.wait_for("the caption", &caption).to_string().contains("Client 2"));
+    assert!(reader.wait_for("the caption", &caption).to_string().contains("had finished"));
     assert_eq!(eval_on_figure(&reader, "figure.figure.call('hash')"), hash);
 }
 
