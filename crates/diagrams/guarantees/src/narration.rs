@@ -253,7 +253,9 @@ impl TripNarrator<'_> {
             None if kept.is_some() => tr!("cached"),
             None => tr!("request" => "read"),
         };
-        let cue = Cue::new(CueKind::ReadResult, trip.answered, text).named(name);
+        let is_arrival = matches!(trip.source, Source::Error | Source::Unknown);
+        let at = if is_arrival { trip.ended } else { trip.answered };
+        let cue = Cue::new(CueKind::ReadResult, at, text).named(name);
         match trip.source {
             Source::Cache => cue.stating(self.fact(FactKind::CacheHit, trip.service)),
             Source::Fallback => cue.stating(self.fact(FactKind::CacheFallback, trip.service)),

@@ -255,7 +255,7 @@ impl Tally {
         }
     }
 
-    /// Returns true if so many requests have failed that the typical read must not stand for all.
+    /// Returns true if too many requests have failed for the typical read to stand for all.
     pub fn omits_many(self) -> bool {
         self.failed * 100 > self.requests * NEGLIGIBLE_PERCENT
     }

@@ -29,7 +29,7 @@ const RUNS: u32 = 570;
 const UNCOVERED_MAX: usize = 30;
 
 /// Runs in which the usual sentence would be false.
-const HARD_CASES: [&str; 21] = [
+const HARD_CASES: [&str; 26] = [
     // The write outlasts the run, and each attempt so far has found A down.
     "cap?v=1&part=none&pace=manual&timeout=400ms&tries=5&len=1s&homes=ends&ev=xA@0.03,ic1-1@0.05",
     // The first attempt is lost at random, but A is down anyway.
@@ -95,6 +95,24 @@ const HARD_CASES: [&str; 21] = [
     "cap?v=2&mode=cp&n=3&r=1&w=1&et=auto&lat=40ms&part=none&crash=44&clients=2&pace=manual&tries=5\
      &hb=70ms&prevote=on&sync=0ms&len=3.329s&seed=732&homes=ends&stored=on\
      &ev=pC@0.85,ic1-1@0.95,ic2-0@1.25,h@2.529",
+    // After the heal, only the stale replica is running.
+    "cap?v=2&mode=cp&n=3&r=1&w=1&et=auto&lat=40ms&loss=16%&part=none&crash=53&clients=2&pace=manual\
+     &tries=5&hb=70ms&prevote=on&sync=0ms&len=3.72s&seed=732&homes=ends&stored=on\
+     &ev=pC@1.57,ic1-1@1.67,ic2-0@1.97,h@2.92",
+    // A has become the leader, and answers the retry with its first refusal.
+    "guardian?v=2&on=on&n=3&et=auto&loss=39%&jitter=0%&clients=2&pace=manual&timeout=200ms&tries=5\
+     &values=ordered&len=3.194s&homes=A.C&ev=tA@0.02,ic1-1@0.45,pA@0.732,tC@0.782,ic1-1@0.882,\
+     ic2-0@1.982",
+    "cap?v=2&mode=cp&n=3&r=1&w=1&et=auto&lat=40ms&loss=49%&part=none&crash=47&clients=2&pace=manual\
+     &tries=5&hb=70ms&prevote=on&sync=0ms&len=6.49s&seed=732&homes=ends&stored=on\
+     &ev=pC@1.011,ic1-1@1.111,ic2-0@3.219,h@5.69",
+    // The answer's source is unknown, so the caption tells only of its arrival.
+    "guarantees?v=2&cache=1.188s&lat=96ms&loss=18%&jitter=0%&crash=17&down=1s&pace=manual\
+     &timeout=200ms&tries=5&values=ordered&len=3.872s&chain=gateway:99.9%,cache,store\
+     &ev=ic1-1@0.644,ic2-0@1.772,ic1-1@1.972,ic2-0@2.172",
+    // The stage also shows the linearizable level, which refuses the read.
+    "latency?v=2&level=eventual&writes=local&crash=53&pace=manual&timeout=600ms&tries=5\
+     &values=ordered&len=5.051s&ev=ic1-1@0.6,ic1-1@1,ic3-0@1.651",
 ];
 
 fn check_hard_cases(checker: &mut Checker) {

@@ -56,11 +56,8 @@ fn only_the_word_auto_selects_the_automatic_timeout() {
 fn a_consistent_store_works_between_continents() {
     for latency in ["80ms", "120ms", "180ms"] {
         let cap = moved(opening("cap"), &format!("mode=cp&lat={latency}"));
-        // Attempts that have ended differently are counted, and get no single reason.
         let text = caption(&cap);
-        let is_counted =
-            text.contains("blocked by the partition (") && text.contains("no leader (");
-        assert!(is_counted || text.contains("is not a majority"), "{text}");
+        assert!(text.contains("is not a majority"), "{text}");
         assert!(amount(&cap, "writes") > 1.5, "{latency}");
         let guardian = moved(opening("guardian"), &format!("lat={latency}"));
         assert!(caption(&guardian).contains("a client read a stale value"), "{latency}");

@@ -1,6 +1,7 @@
 //! The rules for refusals, timeouts and retries.
 
 use super::pattern::items;
+use super::reading::Place;
 use super::rule::Condition::{Detail, EarlierAttempt, Event, Subject};
 use super::rule::{Claim, Rule};
 use super::run::Fate::{self, Answered, Pending, Refused, TimedOut};
@@ -151,7 +152,12 @@ pub const RULES: &[Rule] = &[
     ),
     Rule(
         "(refused|In degraded mode, it then refused a request|It had already refused a request before then)",
-        Event(|it| it.messages().any(|message| message.starts_with(&["refused"]))),
+        Event(|it| {
+            // This stage also has the stopwatch of another level, whose run has no trace here.
+            let is_race =
+                (it.figure.entry().id, it.passage.place) == ("latency", Place::Pane("stage"));
+            is_race || it.messages().any(|message| message.starts_with(&["refused"]))
+        }),
     ),
     Rule("{op} refused", Event(|it| has_any(it, Refused))),
     Rule("{op} timed out", Event(|it| has_any(it, TimedOut))),

@@ -22,10 +22,14 @@ impl Narrator<'_> {
             }
             before = after;
         }
+        let servers = NodeSet::first(self.report.servers());
+        // A minority can agree with itself, and still lack the acknowledged writes.
+        let has_majority = |at| 2 * servers.minus(record.down_at(at)).len() > servers.len();
         for &(healed, converged) in &record.heals {
             if let Some(at) = converged
                 && !record.connectivity_at(healed).is_partitioned
                 && self.report.has_acknowledged_write(healed)
+                && has_majority(at)
             {
                 let text = if self.report.has_key_owners {
                     tr!(

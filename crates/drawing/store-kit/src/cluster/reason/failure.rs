@@ -44,16 +44,21 @@ impl ClusterReport<'_> {
             }
             _ if let Some(failures) = entry.mixed_failures() => {
                 // Only a partition outlasts the attempts, so no other fault gets a sentence. The
-                // count names the partition itself if it has blocked an attempt.
+                // count names the partition itself if it has blocked an attempt, but does not say
+                // that it leaves no majority.
                 let mut ends = failures.iter().flatten().map(|it| it.circumstance);
                 let is_named = ends.any(|it| matches!(it, Circumstance::Lost(_, LossReason::Cut)));
-                let (partition, others): (Vec<_>, Vec<_>) =
-                    background.partition(|it| names_partition(it) && !is_named);
+                let is_minority = |it: &Cause| {
+                    it.basis.causes.iter().any(|fact| fact.kind == FactKind::NoMajority)
+                };
+                let (partition, others): (Vec<_>, Vec<_>) = background
+                    .partition(|it| names_partition(it) && (!is_named || is_minority(it)));
                 cause.sentence = describe_attempts(&failures);
                 others.into_iter().for_each(|other| cause.basis.extend(other.basis));
                 return Some([cause].into_iter().chain(partition).collect());
             }
-            _ if !is_latest => {
+            // A server answers a retry with its stored refusal, even if it has become the leader.
+            _ if !is_latest || (failure.is_leaderless() && failure.at < attempt.sent) => {
                 cause.sentence = sentences(tr!("An earlier attempt failed."), &cause.sentence);
             }
             _ if attempt.number > 1 => {
