@@ -1,15 +1,20 @@
 //! Converts SVG to PNG and GIF.
 
 mod fonts;
+mod layers;
 mod palette;
+mod patches;
 mod resolver;
 
 use anyhow::{Context, Result, ensure};
 use fonts::Fonts;
 use gif::{AnyExtension, Extension, Repeat};
-use palette::{Palette, TRANSPARENT};
+use layers::Layers;
+use palette::Palette;
+use patches::Screen;
 use po_files::east_asian;
 use resvg::tiny_skia::{Pixmap, Transform};
+use resvg::usvg::{Size, Tree};
 use scene::tokens::Theme;
 
 /// The number of an animation's pictures from which its palette is chosen.
@@ -108,7 +113,7 @@ impl Rasterizer {
     ///
     /// # Errors
     /// Fails if `svg` is invalid.
-    pub fn lay_out(&mut self, svg: &str) -> Result<resvg::usvg::Tree> {
+    pub fn lay_out(&mut self, svg: &str) -> Result<Tree> {
         self.fonts.lay_out(svg)
     }
 
@@ -120,13 +125,15 @@ impl Rasterizer {
         let Animation { frames, scale, description, .. } = *animation;
         let first = frames.first().context("an animation needs a picture")?;
         let mut file = Vec::new();
-        let first = self.rasterize(&first.svg, scale)?;
+        let mut layers = Layers::default();
+        let first = layers.rasterize(&first.svg, scale, &mut self.fonts)?;
         let mut encoder = png_encoder(&mut file, &first, scale, description)?;
         encoder.set_animated(frames.len() as u32, LOOP_FOREVER)?;
         let mut writer = encoder.write_header()?;
         for frame in frames {
             writer.set_frame_delay(frame.ms.try_into()?, MS_PER_SECOND)?;
-            writer.write_image_data(&self.rasterize(&frame.svg, scale)?.take_demultiplied())?;
+            let picture = layers.rasterize(&frame.svg, scale, &mut self.fonts)?;
+            writer.write_image_data(&picture.take_demultiplied())?;
         }
         writer.finish()?;
         Ok(file)
@@ -146,31 +153,27 @@ impl Rasterizer {
         // Sampling backwards always includes the final picture.
         let stride = frames.len().div_ceil(PALETTE_SAMPLES).max(1);
         let samples = frames.iter().rev().step_by(stride);
-        let samples: Vec<Pixmap> =
-            samples.map(|frame| self.rasterize(&frame.svg, scale)).collect::<Result<_>>()?;
+        let mut layers = Layers::default();
+        let samples = samples.map(|frame| layers.rasterize(&frame.svg, scale, &mut self.fonts));
+        let samples: Vec<Pixmap> = samples.collect::<Result<_>>()?;
         let final_picture = samples.first().context("an animation needs a picture")?;
         let (width, height) =
             (final_picture.width().try_into()?, final_picture.height().try_into()?);
         let mut palette = Palette::new(theme, &samples);
-        // No picture has a transparent pixel, so the first patch covers the whole picture.
-        let mut previous_pixels = vec![TRANSPARENT; final_picture.pixels().len()];
+        let mut screen = Screen::like(final_picture);
         drop(samples);
 
         let mut patches: Vec<gif::Frame<'_>> = Vec::new();
         for (done, frame) in (1..).zip(frames) {
-            let pixels = palette.indices(&self.rasterize(&frame.svg, scale)?);
-            ensure!(
-                pixels.len() == previous_pixels.len(),
-                "the pictures of an animation differ in size"
-            );
-            patches.extend(changed_part(&previous_pixels, &pixels, usize::from(width)));
+            let picture = layers.rasterize(&frame.svg, scale, &mut self.fonts)?;
+            ensure!(screen.fits(&picture), "the pictures of an animation differ in size");
+            patches.extend(screen.show(picture, &mut palette));
             // An unchanged picture adds no patch, and prolongs the previous one instead.
             if let Some(patch) = patches.last_mut() {
                 let rounded_ticks = (frame.ms + MS_PER_GIF_TICK / 2) / MS_PER_GIF_TICK;
                 let ticks = u16::try_from(rounded_ticks).unwrap_or(u16::MAX);
                 patch.delay = patch.delay.saturating_add(ticks);
             }
-            previous_pixels = pixels;
             progress(done);
         }
         let mut encoder = gif::Encoder::new(Vec::new(), width, height, &palette.bytes())?;
@@ -183,13 +186,20 @@ impl Rasterizer {
 
     fn rasterize(&mut self, svg: &str, scale: f32) -> Result<Pixmap> {
         let tree = self.fonts.lay_out(svg)?;
-        let pixels = |length: f32| (length * scale).round() as u32;
-        let (width, height) = (pixels(tree.size().width()), pixels(tree.size().height()));
-        let mut pixmap = Pixmap::new(width, height)
-            .with_context(|| format!("cannot allocate an image of {width} by {height} pixels"))?;
-        resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixmap.as_mut());
-        Ok(pixmap)
+        paint(tree.size(), &[&tree], scale)
     }
+}
+
+/// Paints parsed pictures of one size on top of each other.
+fn paint(size: Size, trees: &[&Tree], scale: f32) -> Result<Pixmap> {
+    let pixels = |length: f32| (length * scale).round() as u32;
+    let (width, height) = (pixels(size.width()), pixels(size.height()));
+    let mut pixmap = Pixmap::new(width, height)
+        .with_context(|| format!("cannot allocate an image of {width} by {height} pixels"))?;
+    for tree in trees {
+        resvg::render(tree, Transform::from_scale(scale, scale), &mut pixmap.as_mut());
+    }
+    Ok(pixmap)
 }
 
 fn png_encoder<'a>(
@@ -205,31 +215,4 @@ fn png_encoder<'a>(
     encoder.set_pixel_dims(Some(png::PixelDimensions { xppu: density, yppu: density, unit }));
     encoder.add_itxt_chunk("Description".to_owned(), description.to_owned())?;
     Ok(encoder)
-}
-
-/// Returns the smallest rectangle that holds every change, as a compressed frame in which the
-/// unchanged pixels are transparent. Returns `None` if the pictures are equal.
-fn changed_part(old: &[u8], new: &[u8], width: usize) -> Option<gif::Frame<'static>> {
-    let rows = || old.chunks(width).zip(new.chunks(width));
-    let top = rows().position(|(old_row, new_row)| old_row != new_row)?;
-    let bottom = rows().rposition(|(old_row, new_row)| old_row != new_row)?;
-    let (mut left, mut right) = (width, 0);
-    for (old_row, new_row) in rows().filter(|(old_row, new_row)| old_row != new_row) {
-        left = left.min(old_row.iter().zip(new_row).position(|(a, b)| a != b)?);
-        right = right.max(old_row.iter().zip(new_row).rposition(|(a, b)| a != b)?);
-    }
-    let cropped_rows = rows().take(bottom + 1).skip(top);
-    let pixel_pairs = cropped_rows
-        .flat_map(|(old_row, new_row)| old_row[left..=right].iter().zip(&new_row[left..=right]));
-    let mut frame = gif::Frame {
-        left: left as u16,
-        top: top as u16,
-        width: (right - left + 1) as u16,
-        height: (bottom - top + 1) as u16,
-        transparent: Some(TRANSPARENT),
-        buffer: pixel_pairs.map(|(old, new)| if old == new { TRANSPARENT } else { *new }).collect(),
-        ..gif::Frame::default()
-    };
-    frame.make_lzw_pre_encoded();
-    Some(frame)
 }

@@ -59,13 +59,9 @@ impl Palette {
         self.colors.concat()
     }
 
-    /// Returns the index of the nearest colour for each pixel of an opaque picture.
-    pub fn indices(&mut self, picture: &Pixmap) -> Vec<u8> {
-        picture.pixels().iter().map(|pixel| self.index(channels(*pixel))).collect()
-    }
-
-    fn index(&mut self, color: Channels) -> u8 {
-        let [red, green, blue] = color;
+    /// Returns the index of the colour that is nearest to an opaque pixel.
+    pub fn index(&mut self, pixel: PremultipliedColorU8) -> u8 {
+        let color @ [red, green, blue] = channels(pixel);
         let cached = &mut self.cache[u32::from_be_bytes([0, red, green, blue]) as usize];
         if *cached == TRANSPARENT {
             let distance = |index: &usize| -> u32 {
