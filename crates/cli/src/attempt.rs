@@ -6,6 +6,7 @@
 mod output;
 
 use crate::input_file::read_input;
+use crate::progress::Step;
 use crate::{ExitStatus, parsers, terminal};
 use anyhow::{Result, anyhow, bail};
 use challenge_format::Challenge;
@@ -189,6 +190,7 @@ fn grade(args: &Args, challenge: &Challenge, file: &str) -> Result<Report> {
     let source = read_input(file, file)?;
     let start = Instant::now();
     let timeout = Duration::from_micros(args.timeout.as_us());
+    let _step = Step::limited("Searching for a run that breaks the script", timeout);
     let is_overdue = move || start.elapsed() > timeout + GRACE_PERIOD;
     let report = match Attack::with_deadline(challenge, &source, is_overdue) {
         Ok(attack) => {

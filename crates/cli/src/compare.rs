@@ -3,6 +3,7 @@
 mod observer;
 
 use crate::parsers::{self, RunLength};
+use crate::progress::Step;
 use crate::text::{Align, table, wrapped};
 use crate::{ExitStatus, open};
 use anyhow::Result;
@@ -52,7 +53,9 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let policies = links.map(|link| open::Policy::of(link));
     let runs = [policies[0].open(links[0])?.0, policies[1].open(links[1])?.0];
     let mut comparison = Comparison::of(runs)?;
+    let step = Step::start("Simulating the two runs");
     while comparison.work() {}
+    drop(step);
     for (policy, warnings) in policies.iter().zip(comparison.take_warnings()) {
         policy.report(&warnings)?;
     }

@@ -1,5 +1,6 @@
 //! `bivalent database`: prints the answers of the page `databases/`.
 
+use crate::progress::Step;
 use crate::terminal::print_stderr;
 use crate::text::wrapped;
 use crate::{ExitStatus, input_file};
@@ -62,7 +63,9 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if args.runs {
         return print_all_runs(&configuration, out);
     }
+    let step = Step::start("Simulating the scenarios");
     let mut report = configuration.report()?;
+    drop(step);
     report.add_doubts(&reading.doubts);
     report.input = Some(reading).filter(|it| !it.summary.is_empty());
     if args.json {

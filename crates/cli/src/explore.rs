@@ -5,15 +5,15 @@
 
 use crate::ExitStatus;
 use crate::interrupt::Interrupt;
-use crate::terminal::print_stderr;
+use crate::progress::Step;
 use crate::text::{self, Align, table, wrapped};
 use anyhow::{Result, anyhow};
 use checked_models::{Exploration, MODELS, Report, SpecError};
 use machine::Progress;
 use model_checker::Job;
 use params::Spec;
-use std::io::{self, IsTerminal, Write};
-use std::time::{Duration, Instant};
+use std::io::{self, Write};
+use std::time::Instant;
 
 /// Model-check a protocol by searching all of its schedules
 #[derive(clap::Args)]
@@ -57,12 +57,6 @@ Examples:
 /// The number of states or executions between two checks for an interrupt.
 const BATCH_SIZE: u32 = 1 << 16;
 
-/// The shortest time between two updates of the progress line.
-const PROGRESS_INTERVAL: Duration = Duration::from_millis(200);
-
-/// The progress line is padded to this width, so that it overwrites the previous one.
-const PROGRESS_WIDTH: usize = 60;
-
 /// The thread count that tells rayon to use its default.
 const ONE_THREAD_PER_CORE: usize = 0;
 
@@ -83,7 +77,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let thread_count = args.threads.map_or(ONE_THREAD_PER_CORE, usize::from);
     let pool = rayon_core::ThreadPoolBuilder::new().num_threads(thread_count);
     let interrupt = Interrupt::install()?;
-    pool.build()?.install(|| search(&mut exploration, start, &interrupt));
+    pool.build()?.install(|| search(&mut exploration, &interrupt));
     let report = exploration.report().with_links(catalogue::counterexample_link);
     let seconds = start.elapsed().as_secs_f64();
     if args.json {
@@ -104,28 +98,20 @@ fn run_in_parallel(jobs: Vec<Job<'_>>) {
     rayon_core::scope_fifo(|scope| jobs.into_iter().for_each(|job| scope.spawn_fifo(|_| job())));
 }
 
-/// Runs the search until it ends or is interrupted. Shows progress if stderr is a terminal.
-fn search(exploration: &mut Exploration, start: Instant, interrupt: &Interrupt) {
-    let is_terminal = io::stderr().is_terminal();
-    let mut last_update = start;
+/// Runs the search until it ends or is interrupted. The size of the rest is not known in advance.
+fn search(exploration: &mut Exploration, interrupt: &Interrupt) {
+    let step = Step::start("Exploring");
     while exploration.work_on(BATCH_SIZE, &run_in_parallel) == Progress::Working
         && !interrupt.is_requested()
     {
-        if is_terminal && last_update.elapsed() > PROGRESS_INTERVAL {
-            last_update = Instant::now();
-            let stats = exploration.stats();
-            // Only a model with synchronous rounds counts executions.
-            let counts = if stats.executions > 0 {
-                format!("{} executions", stats.executions)
-            } else {
-                format!("{} states, depth {}, {} queued", stats.states, stats.depth, stats.frontier)
-            };
-            let line = format!("{counts}, {:.0} s", start.elapsed().as_secs_f64());
-            print_stderr(&format!("\r{line:<PROGRESS_WIDTH$}"));
-        }
-    }
-    if is_terminal {
-        print_stderr(&format!("\r{:PROGRESS_WIDTH$}\r", ""));
+        let stats = exploration.stats();
+        // Only a model with synchronous rounds counts executions.
+        step.describe(if stats.executions > 0 {
+            format!("Explored {} executions", stats.executions)
+        } else {
+            let (states, depth, queued) = (stats.states, stats.depth, stats.frontier);
+            format!("Explored {states} states to depth {depth}, with {queued} queued")
+        });
     }
 }
 

@@ -13,6 +13,7 @@ use crate::ExitStatus;
 use crate::input_file::{name_of, read_input};
 use crate::interrupt::Interrupt;
 use crate::parsers::{self, duration};
+use crate::progress::Step;
 use crate::text::wrapped;
 use anyhow::{Result, anyhow, bail};
 use consistency::Budget;
@@ -235,22 +236,27 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         let status = check(&thread_args, text, &thread_deadline, &sender);
         _ = sender.send(Message::Finished(status));
     })?;
-    let mut is_searching = true;
+    let limited =
+        |activity, limit: Time| Step::limited(activity, Duration::from_micros(limit.as_us()));
+    let mut step = Some(limited("Checking the history", args.budget));
     let mut deadline_noticed_at = None;
     let mut printed_status = None;
     loop {
         match messages.recv_timeout(SLICE) {
             Ok(Message::Verdict(KnownVerdict { status, label, .. })) => {
+                drop(step.take());
                 writeln!(out, "{} {label}", lab::glyph(status))?;
                 out.flush()?;
+                step =
+                    Some(limited("Collecting the details", args.witness_budget.min(args.budget)));
                 printed_status = Some(status);
             }
-            Ok(Message::SearchEnded) => is_searching = false,
+            Ok(Message::SearchEnded) => step = None,
             Ok(Message::Output(bytes)) => out.write_all(&bytes)?,
             Ok(Message::Finished(status)) => return status,
             Err(RecvTimeoutError::Disconnected) => bail!("the check ended without a result"),
             // Once the search has ended, the worker may take as long as it needs to print.
-            Err(RecvTimeoutError::Timeout) if is_searching && deadline.has_passed() => {
+            Err(RecvTimeoutError::Timeout) if step.is_some() && deadline.has_passed() => {
                 if deadline_noticed_at.get_or_insert_with(Instant::now).elapsed() >= GRACE_PERIOD {
                     let reason = format!("the check {}", deadline.reason());
                     let Some(status) = printed_status else {

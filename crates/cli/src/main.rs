@@ -36,6 +36,7 @@ mod interrupt;
 mod open;
 mod parsers;
 mod pipe;
+mod progress;
 mod terminal;
 mod text;
 

@@ -1,5 +1,6 @@
 //! Opens links, and decides whether a warning about a link is printed or refuses it.
 
+use crate::progress::Step;
 use crate::terminal;
 use anyhow::{Result, ensure};
 use figure::{Entry, Figure, image};
@@ -81,6 +82,8 @@ impl Policy {
     /// # Errors
     /// The link is refused.
     pub fn complete(&self, figure: &mut Figure, view: usize) -> Result<Vec<Warning>> {
+        simulate(figure, || false);
+        let _step = Step::start("Simulating the runs of the charts");
         let mut warnings = Vec::from_iter(image::run_for_view(figure, view));
         warnings.extend(figure.take_warnings());
         self.report(&warnings)?;
@@ -93,8 +96,21 @@ impl Policy {
     /// # Errors
     /// The link is refused.
     pub fn check(&self, figure: &mut Figure, is_interrupted: impl Fn() -> bool) -> Result<()> {
-        while !is_interrupted() && figure.work(image::SLICE) {}
+        simulate(figure, is_interrupted);
         self.report(&figure.take_warnings())
+    }
+}
+
+/// Computes and checks the main run, until it ends or `is_interrupted` returns true.
+fn simulate(figure: &mut Figure, is_interrupted: impl Fn() -> bool) {
+    let step = Step::start("Simulating the run");
+    while !is_interrupted() && figure.work(image::SLICE) {
+        let (computed, end) = (figure.computed_until(), figure.end());
+        if computed < end {
+            step.share(computed.as_us() as f64 / end.as_us() as f64);
+        } else {
+            step.turn_to("Checking the run");
+        }
     }
 }
 

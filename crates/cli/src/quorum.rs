@@ -7,6 +7,7 @@
 
 use crate::ExitStatus;
 use crate::input_file::{name_of, read_input};
+use crate::progress::Step;
 use crate::terminal::print_stderr;
 use crate::text::{Align, pluralize, table};
 use anyhow::{Result, anyhow, bail};
@@ -173,6 +174,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
 
 /// Computes all fields except `intersection` and `meeting`, which the caller fills in.
 fn analyse(args: &Args, nodes: &Nodes, system: &MinimalQuorums) -> Result<Analysis> {
+    let _step = Step::start("Analysing the quorums");
     let read_share = args.reads;
     let all_nodes = NodeSet::first(nodes.names.len());
     let availability_of = |quorums| {

@@ -1,6 +1,7 @@
 //! `bivalent shrink`: reduces a run to a minimal counterexample.
 
 use crate::interrupt::Interrupt;
+use crate::progress::Step;
 use crate::{ExitStatus, open, terminal};
 use anyhow::Result;
 use lab::shrink::Shrinker;
@@ -40,10 +41,12 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     policy.check(&mut policy.open(&args.link)?.0, || false)?;
     let (mut shrinker, _) = Shrinker::new(&args.link, args.verdict.as_deref())?;
     let interrupt = Interrupt::install()?;
+    let step = Step::start("Shrinking the run");
     let mut is_finished = false;
     while !is_finished && !interrupt.is_requested() {
         is_finished = !shrinker.work();
     }
+    drop(step);
     writeln!(out, "{}", shrinker.link())?;
     terminal::print_stderr(&format!("{}\n", shrinker.summary()));
     Ok(if is_finished { ExitStatus::Holds } else { ExitStatus::Unknown })

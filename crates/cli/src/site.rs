@@ -1,5 +1,6 @@
 //! `bivalent site`: the command line of the static site generator.
 
+use crate::progress::Step;
 use crate::{ExitStatus, terminal};
 use anyhow::{Context, Result, bail, ensure};
 use catalogue::ENTRIES;
@@ -87,7 +88,14 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     }
     let warn = |message: &str| terminal::print_stderr(&format!("note: {message}\n"));
     let images = only.map_or(site::Selection::All, site::Selection::Only);
-    let options = site::Options { base, images, warn: &warn, translate };
+    let step = Step::start("Writing the pages");
+    let progress = |activity: &str, done, all| {
+        step.turn_to(activity);
+        if all > 0 {
+            step.count(done, all);
+        }
+    };
+    let options = site::Options { base, images, warn: &warn, progress: &progress, translate };
     if let Some(tag) = &args.translation_only {
         let language = languages::find(tag).with_context(|| format!("unknown language {tag:?}"))?;
         // The English build has already printed the warnings about the same runs.
@@ -95,6 +103,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         return site::build_translation(dir, options, language).map(|()| ExitStatus::Holds);
     }
     site::build(dir, options)?;
+    drop(step);
     for entry in ENTRIES {
         writeln!(out, "{}", dir.join(entry.id).display())?;
     }
@@ -117,6 +126,8 @@ fn translate(dir: &Path, options: site::Options<'_>, language: &Language) -> Res
     if let site::Selection::Only(id) = options.images {
         command.arg(format!("--only={id}"));
     }
+    // The child shows its own progress.
+    let _hidden = Step::start("");
     let status = command.arg("--").arg(dir).status().with_context(failure)?;
     ensure!(status.success(), failure());
     Ok(())

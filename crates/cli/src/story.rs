@@ -10,6 +10,7 @@ mod link;
 mod messages;
 mod render;
 
+use crate::progress::Step;
 use crate::{ExitStatus, input_file, terminal, text};
 use anyhow::{Context, Result, anyhow, bail};
 use catalogue::ENTRIES;
@@ -265,8 +266,18 @@ impl StoryFile {
     }
 
     /// Plays a story, and returns its warnings and unmet expectations.
-    fn problems(&self, story: &Story, visit: impl FnMut(ReachedStep<'_>)) -> Result<Vec<Problem>> {
-        story.play(ENTRIES, visit).map_err(|problem| anyhow!("{}:{problem}", self.name()))
+    fn problems(
+        &self,
+        story: &Story,
+        mut visit: impl FnMut(ReachedStep<'_>),
+    ) -> Result<Vec<Problem>> {
+        let (step, mut done) = (Step::start("Playing the story's steps"), 0);
+        let played = story.play(ENTRIES, |reached| {
+            visit(reached);
+            done += 1;
+            step.count(done, story.steps.len());
+        });
+        played.map_err(|problem| anyhow!("{}:{problem}", self.name()))
     }
 
     /// Prints problems on standard error.

@@ -1,12 +1,13 @@
 //! Writes untrusted text to a terminal, without its control characters.
 
+use crate::progress;
 use std::io::{self, Write};
 
 /// Writes to standard error and ignores write errors. Control characters are replaced, because
 /// messages may quote untrusted links and histories.
 pub fn print_stderr(message: &str) {
     // A failure to write to standard error cannot be reported anywhere.
-    _ = Sanitized(io::stderr().lock()).write_all(message.as_bytes());
+    _ = progress::without_line(|| Sanitized(io::stderr().lock()).write_all(message.as_bytes()));
 }
 
 /// A writer that replaces control characters, except tabs and line endings, with U+FFFD.

@@ -27,6 +27,7 @@ use params::Link;
 use scene::metrics::without_line_breaks;
 use scene::tokens;
 use std::path::Path;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// The settings of a site build.
 #[derive(Clone, Copy)]
@@ -37,6 +38,8 @@ pub struct Options<'a> {
     pub images: Selection<'a>,
     /// Receives each warning about a run, for example that an event limit ended it early.
     pub warn: &'a (dyn Fn(&str) + Sync),
+    /// Receives the current activity, and the numbers of its finished items and of all its items.
+    pub progress: &'a (dyn Fn(&str, usize, usize) + Sync),
     /// Calls [`build_translation`] with its arguments, in a new process.
     pub translate: fn(&Path, Options<'_>, &Language) -> Result<()>,
 }
@@ -119,28 +122,57 @@ struct Builder<'a> {
     folder: &'a dyn Folder,
     images: Selection<'a>,
     warn: &'a (dyn Fn(&str) + Sync),
+    progress: &'a (dyn Fn(&str, usize, usize) + Sync),
     site: Site<'a>,
 }
 
 impl<'a> Builder<'a> {
     fn on_disk(
         dir: &'a &Path,
-        Options { base, images, warn, .. }: Options<'a>,
+        Options { base, images, warn, progress, .. }: Options<'a>,
         language: Option<&'static Language>,
     ) -> Result<Self> {
-        Ok(Self { folder: dir, images, warn, site: Site::new(base, Assets::find(dir)?, language)? })
+        let site = Site::new(base, Assets::find(dir)?, language)?;
+        Ok(Self { folder: dir, images, warn, progress, site })
     }
 
     fn quick(folder: &'a dyn Folder, language: Option<&'static Language>) -> Result<Self> {
         let site = Site::new(None, Assets::placeholder(), language)?;
-        Ok(Self { folder, images: Selection::Nothing, warn: &|_| {}, site })
+        Ok(Self {
+            folder,
+            images: Selection::Nothing,
+            warn: &|_| {},
+            progress: &|_, _, _| {},
+            site,
+        })
+    }
+
+    /// Calls `work` for each item on all cores. Returns the error of the first item that failed.
+    fn in_parallel<T: Sync>(
+        &self,
+        activity: &str,
+        items: &[T],
+        work: impl Fn(&T) -> Result<()> + Sync,
+    ) -> Result<()> {
+        let (progress, done) = (self.progress, AtomicUsize::new(0));
+        let mut results: Vec<Result<()>> = items.iter().map(|_| Ok(())).collect();
+        rayon_core::scope(|scope| {
+            for (item, result) in items.iter().zip(&mut results) {
+                scope.spawn(|_| {
+                    *result = work(item);
+                    progress(activity, done.fetch_add(1, Ordering::Relaxed) + 1, items.len());
+                });
+            }
+        });
+        progress("Writing the pages", 0, 0);
+        results.into_iter().collect()
     }
 
     /// Writes the English pages, with their images and data files.
     fn write_english(&self) -> Result<()> {
         self.write_public_asset("tokens.css", &tokens::css())?;
         self.write_public_asset("search.json", &serde_json::to_string(&search::index())?)?;
-        in_parallel(ENTRIES, |entry| self.write_diagram(entry))?;
+        self.in_parallel("Drawing the diagrams", ENTRIES, |entry| self.write_diagram(entry))?;
         self.write_tour_images()?;
         self.write_translatable_pages()?;
         self.write_english_only_pages()?;
@@ -156,7 +188,9 @@ impl<'a> Builder<'a> {
         let chapter = without_line_breaks(&serde_json::to_string(&search::chapter_text())?);
         self.write_asset(search::CHAPTER_FILE, chapter)?;
         self.write_example_images()?;
-        in_parallel(incidents::all(), |incident| self.write_incident(incident))?;
+        self.in_parallel("Drawing the incidents", incidents::all(), |incident| {
+            self.write_incident(incident)
+        })?;
         self.write_page(&pages::incidents::PAGE.file(), pages::incidents::render_list(site)?)?;
         self.write_page("index.html", pages::gallery::render(site)?)?;
         self.write_page(pages::fallback::FILE, pages::fallback::render(site)?)?;
@@ -290,28 +324,36 @@ impl<'a> Builder<'a> {
     /// Writes a static image of every example.
     fn write_example_images(&self) -> Result<()> {
         let wanted = catalogue::examples().filter(|(entry, _)| self.wants_all_images(entry));
-        in_parallel(&wanted.collect::<Vec<_>>(), |&(entry, example)| {
-            let mut figure = self.example_run(entry, example);
-            let image = images::poster(&mut figure, example.opening().view.as_deref());
-            self.write_page(&images::example_path(entry, example), image)
-        })
+        self.in_parallel(
+            "Drawing the examples",
+            &wanted.collect::<Vec<_>>(),
+            |&(entry, example)| {
+                let mut figure = self.example_run(entry, example);
+                let image = images::poster(&mut figure, example.opening().view.as_deref());
+                self.write_page(&images::example_path(entry, example), image)
+            },
+        )
     }
 
     /// Writes a static image of every tour step.
     fn write_tour_images(&self) -> Result<()> {
-        in_parallel(&tours::all_steps().collect::<Vec<_>>(), |tour_step| {
-            let Step { link, view, .. } = &tour_step.step;
-            let entry = diagram_of(link)?;
-            if !self.wants_all_images(entry) {
-                return Ok(());
-            }
-            let mut figure = self.complete_run(entry, link);
-            let image = images::poster(&mut figure, view.as_deref());
-            let path = images::step_path(tour_step);
-            let view = entry.view_index(view.as_deref()).unwrap_or_default();
-            self.site.describe_image(&path, figure::alt_text(&figure, view, false));
-            self.write(&path, image)
-        })
+        self.in_parallel(
+            "Drawing the tours",
+            &tours::all_steps().collect::<Vec<_>>(),
+            |tour_step| {
+                let Step { link, view, .. } = &tour_step.step;
+                let entry = diagram_of(link)?;
+                if !self.wants_all_images(entry) {
+                    return Ok(());
+                }
+                let mut figure = self.complete_run(entry, link);
+                let image = images::poster(&mut figure, view.as_deref());
+                let path = images::step_path(tour_step);
+                let view = entry.view_index(view.as_deref()).unwrap_or_default();
+                self.site.describe_image(&path, figure::alt_text(&figure, view, false));
+                self.write(&path, image)
+            },
+        )
     }
 
     /// Writes an incident's page and the static images of its steps.
@@ -386,15 +428,4 @@ fn main_run(entry: &Entry, example: &Example) -> Figure {
     while figure.work(image::SLICE) {}
     figure.seek(example.at);
     figure
-}
-
-/// Calls `work` for each item on all cores. Returns the error of the first item that failed.
-fn in_parallel<T: Sync>(items: &[T], work: impl Fn(&T) -> Result<()> + Sync) -> Result<()> {
-    let mut results: Vec<Result<()>> = items.iter().map(|_| Ok(())).collect();
-    rayon_core::scope(|scope| {
-        for (item, result) in items.iter().zip(&mut results) {
-            scope.spawn(|_| *result = work(item));
-        }
-    });
-    results.into_iter().collect()
 }

@@ -1,6 +1,6 @@
 //! The static site generator.
 //!
-//! Trunk and esbuild compile the scripts, style sheets and WebAssembly modules into a folder.
+//! Cargo and esbuild compile the scripts, style sheets and WebAssembly modules into a folder.
 //! [`build`] then adds the pages, images and data files. All HTML comes from the templates in
 //! `templates/`, and every page extends `base.html`.
 

@@ -1,6 +1,7 @@
 //! Runs the browser tests. A *draft* is a fast, less optimised build of the site.
 
-use crate::test_programs::{self, Counts, Program, TestRun, Tier};
+use crate::test_programs::{self, Program};
+use crate::test_run::{Counts, TestRun, Tier};
 use anyhow::{Result, anyhow, ensure};
 use std::path::Path;
 use std::process::Stdio;
@@ -64,14 +65,16 @@ pub(crate) fn in_engine(
         return Ok(Counts::default());
     }
     // The caller has made the production build, but the tests also open a draft.
-    site::build(BuildMode::TestedDraft)?;
+    site::build(BuildMode::TESTED_DRAFT)?;
     let filters = if all_tests { &[] } else { ENGINE_SPECIFIC_TESTS };
     run(engine, Tier::Full, filters, variables)
 }
 
-/// Runs the browser tests of the default tier in Chromium. The site must be built first.
+/// Runs the browser tests of the default tier in Chromium. The draft must be built first.
 pub(crate) fn smoke_tests(variables: &[(&str, &str)]) -> Result<Counts> {
-    run(Engine::Chromium, Tier::Default, &[], variables)
+    let draft = site::tested_draft();
+    let draft = (site::VARIABLE, &*draft.to_string_lossy());
+    run(Engine::Chromium, Tier::Default, &[], &[variables, &[draft]].concat())
 }
 
 /// Builds a draft and runs the tests whose names contain `filter`.
@@ -85,12 +88,8 @@ pub(crate) fn on_draft(filter: &str, diagram: Option<&str>) -> Result<()> {
     ensure!(found, "no test in tests/tests/browser has {filter:?} in its name");
     tools::install(&[Requirement::Browser(engine)])?;
     site::build(BuildMode::Draft(diagram))?;
-    // If `dist/` holds an up-to-date production build, the call above has kept it. The draft then
-    // needs a folder of its own.
-    if site::tested_draft() != site::dist() {
-        site::build(BuildMode::TestedDraft)?;
-    }
-    run(engine, Tier::Full, &[filter], &[]).map(drop)
+    let draft = site::tested_draft();
+    run(engine, Tier::Full, &[filter], &[(site::VARIABLE, &draft.to_string_lossy())]).map(drop)
 }
 
 /// Compiles the browser tests.

@@ -13,7 +13,8 @@ use self::area::Area;
 use self::selection::{Need, Selection};
 use crate::browser;
 use crate::checks::{self, Coverage, NATIVE_TESTS, Step, StepTimer};
-use crate::test_programs::{self, Counts, Program, TestRun, Tier};
+use crate::test_programs::{self, Program};
+use crate::test_run::{Counts, TestRun, Tier};
 use anyhow::Result;
 use std::collections::BTreeMap;
 use xtask::engine::Engine;
@@ -80,24 +81,28 @@ fn browser_tests(selection: &Selection, timer: &mut StepTimer) -> Result<()> {
         return Ok(());
     }
     browser::check_chromium()?;
-    if count > DRAFT_TESTS_MAX {
+    let uses_draft = count <= DRAFT_TESTS_MAX;
+    let mode =
+        if uses_draft { BuildMode::Draft(selection.only_diagram()) } else { BuildMode::Production };
+    if !uses_draft {
         println!("\nThe change can affect {count} browser tests, so they use the production site.");
         tools::install(&[Requirement::Site, Requirement::Epub])?;
         for step in [Step::Site, Step::Size, Step::Types, Step::Html, Step::Release] {
             timer.run_step(step)?;
         }
-        site::build(BuildMode::TestedDraft)?;
+        site::build(BuildMode::TESTED_DRAFT)?;
     } else {
         for program in batches.iter_mut().flat_map(|(_, programs)| programs) {
             browser::leave_out_production_tests(program)?;
         }
-        timer.run("draft", || {
-            site::build(BuildMode::Draft(selection.only_diagram())).map(|()| Counts::default())
-        })?;
+        timer.run("draft", || site::build(mode).map(|()| Counts::default()))?;
     }
+    let folder = mode.folder();
+    let tested_site = (site::VARIABLE, &*folder.to_string_lossy());
     timer.run("browser tests", || {
         run_batches(&batches, selection, |programs, variables| {
-            browser::run_programs(Engine::Chromium, Tier::Full, &[], variables, programs)
+            let variables = [variables, &[tested_site]].concat();
+            browser::run_programs(Engine::Chromium, Tier::Full, &[], &variables, programs)
         })
     })
 }

@@ -2,8 +2,8 @@
 //! the first failure.
 
 use crate::outdated::Outdated;
-use crate::test_programs::{self, Counts, TestRun, Tier};
-use crate::{browser, release, scripts, size};
+use crate::test_run::{Counts, TestRun, Tier};
+use crate::{browser, release, scripts, size, test_programs};
 use anyhow::{Context, Result, ensure};
 use clap::ValueEnum;
 use std::fmt::Write;
@@ -36,6 +36,8 @@ pub(crate) enum Step {
     Docs,
     /// Build the site, without a compiler warning
     Site,
+    /// `trunk build` gives the same site
+    Trunk,
     /// Each page's download size
     Size,
     /// The TypeScript declarations of the WebAssembly modules
@@ -82,8 +84,8 @@ const NOT_IN_FULL_RUN: [Step; 7] = [
 const DEPLOYMENT_TESTS: &[&str] =
     &["no_wrong_mutant_wins", "after_any_control_change_a_figure_has_the_same_results_as_its_link"];
 
-/// Selects the native tests: everything but the browser tests and the doc tests.
-pub(crate) const NATIVE_TESTS: &[&str] = &["--lib", "--bins", "--test", "all"];
+/// Selects the native tests. Unlike `--lib`, it leaves out the targets with `test = false`.
+pub(crate) const NATIVE_TESTS: &[&str] = &["--tests"];
 
 /// The options that add slow checks to the steps.
 #[derive(Clone, Copy, Default)]
@@ -136,6 +138,7 @@ impl Step {
                 vec![Requirement::Draft, Requirement::Browser(Engine::Chromium)]
             }
             Self::Site | Self::Types => vec![Requirement::WasmTarget, Requirement::Site],
+            Self::Trunk => vec![Requirement::Site, Requirement::Trunk],
             Self::Size | Self::Pages => vec![Requirement::Browser(Engine::Chromium)],
             Self::Spelling => vec![Requirement::Spelling],
             Self::Chromium => browser(Engine::Chromium),
@@ -150,7 +153,7 @@ impl Step {
     fn run(self, coverage: Coverage) -> Result<Counts> {
         let Coverage { all_seeds, all_browsers, .. } = coverage;
         let outdated = Outdated::from_environment();
-        let build_draft = || site::build(BuildMode::Draft(None));
+        let build_draft = || site::build(BuildMode::TESTED_DRAFT);
         let build_site = || site::build(BuildMode::Production);
         let with_site = |check: &dyn Fn() -> Result<()>| build_site().and_then(|()| check());
         let browser_tests = |engine, all_tests| {
@@ -177,6 +180,7 @@ impl Step {
             Self::Real => xtask::real::test(coverage.products),
             Self::Docs => docs(),
             Self::Site => with_site(&site::deny_warnings),
+            Self::Trunk => with_site(&site::check_trunk),
             Self::Size => with_site(&|| size::check_as_deployed(outdated)),
             Self::Types => with_site(&|| scripts::check_declarations(outdated)),
             Self::Html => with_site(&html),
@@ -186,10 +190,13 @@ impl Step {
             Self::Firefox => return browser_tests(Engine::Firefox, all_browsers),
             Self::Webkit => return browser_tests(Engine::WebKit, all_browsers),
             Self::Hosts if coverage.is_full() => {
-                with_site(&release::pack_for_tests).and_then(|()| hosts())
+                with_site(&release::pack_for_tests).and_then(|()| hosts(BuildMode::Production))
             }
             Self::Hosts => {
-                build_draft().and_then(|()| release::pack_npm_for_tests()).and_then(|()| hosts())
+                let draft = BuildMode::Draft(None);
+                site::build(draft)
+                    .and_then(|()| release::pack_npm_for_tests())
+                    .and_then(|()| hosts(draft))
             }
         };
         result.map(|()| Counts::default())
@@ -200,6 +207,7 @@ impl Step {
 pub(crate) fn test(only: &[Step], coverage: Coverage) -> Result<()> {
     let steps = coverage.steps(only);
     let mut timer = StepTimer::start();
+    timer.steps = steps.len();
     let requirements: Vec<_> =
         steps.iter().flat_map(|step| step.requirements(coverage.all_browsers)).collect();
     if requirements.contains(&Requirement::Browser(Engine::Chromium)) {
@@ -212,7 +220,7 @@ pub(crate) fn test(only: &[Step], coverage: Coverage) -> Result<()> {
         compilers.extend(site::compile_in_background(BuildMode::Production)?);
     }
     if steps.contains(&Step::Draft) {
-        compilers.extend(site::compile_in_background(BuildMode::Draft(None))?);
+        compilers.extend(site::compile_in_background(BuildMode::TESTED_DRAFT)?);
     }
     steps.iter().try_for_each(|step| timer.run_as(*step, || step.run(coverage)))?;
     timer.finish();
@@ -236,11 +244,13 @@ pub(crate) struct StepTimer {
     start: Instant,
     table: String,
     tests: Counts,
+    /// The number of all steps, or 0 if it is not known in advance.
+    steps: usize,
 }
 
 impl StepTimer {
     pub(crate) fn start() -> Self {
-        Self { start: Instant::now(), table: String::new(), tests: Counts::default() }
+        Self { start: Instant::now(), table: String::new(), tests: Counts::default(), steps: 0 }
     }
 
     /// Runs a step with its default options.
@@ -256,7 +266,10 @@ impl StepTimer {
 
     /// Runs work under a heading, and records its time.
     pub(crate) fn run(&mut self, name: &str, run: impl FnOnce() -> Result<Counts>) -> Result<()> {
-        println!("\n=== {name}");
+        match self.steps {
+            0 => println!("\n=== {name}"),
+            steps => println!("\n=== {name} (step {} of {steps})", self.table.lines().count() + 1),
+        }
         let start = Instant::now();
         let result = run();
         let _ = writeln!(self.table, "{:>8.1} s  {name}", start.elapsed().as_secs_f32());
@@ -296,7 +309,9 @@ fn pages() -> Result<Counts> {
 }
 
 fn lint_native() -> Result<()> {
-    deny_warnings("clippy --workspace --all-targets --all-features")
+    // `--all-targets` would also check each library without unit tests a second time.
+    deny_warnings("clippy --workspace --all-features --lib --bins --tests --examples")?;
+    deny_warnings("clippy --workspace --all-features --test browser --test hosts")
 }
 
 /// Lints the pages' modules as they ship: for WebAssembly, and without any feature.
@@ -317,10 +332,11 @@ fn docs() -> Result<()> {
 }
 
 /// Tests the embedding instructions of docs/books.md in *hosts*: book generators such as Sphinx.
-fn hosts() -> Result<()> {
+fn hosts(mode: BuildMode<'_>) -> Result<()> {
     xtask::hosts::install()?;
     tools::run(&mut cargo("build --bin bivalent --bin mdbook-bivalent"))?;
     let mut tests = cargo("test --test hosts -- --include-ignored --test-threads=2");
+    tests.env(site::VARIABLE, mode.folder());
     tools::run(tests.env(xtask::engine::VARIABLE, Engine::Chromium.name()))
 }
 
@@ -353,7 +369,8 @@ mod tests {
     fn the_options_select_the_steps() {
         let default = Coverage::default();
         assert_eq!(names(default, &[]), "format scripts lints core-tests draft smoke-tests");
-        let full = "format scripts licences lints tests docs site size types html spelling release";
+        let full =
+            "format scripts licences lints tests docs site trunk size types html spelling release";
         for (coverage, engines) in [
             (Coverage { full: true, ..default }, "chromium"),
             (Coverage { all_seeds: true, ..default }, "chromium"),

@@ -29,6 +29,8 @@ mod size;
 mod task;
 #[cfg(unix)]
 mod test_programs;
+#[cfg(unix)]
+mod test_run;
 
 #[cfg(unix)]
 fn main() -> ExitCode {

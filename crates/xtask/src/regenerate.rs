@@ -4,7 +4,8 @@
 
 use crate::checks::NATIVE_TESTS;
 use crate::outdated::Outdated;
-use crate::test_programs::{self, TestRun, Tier};
+use crate::test_programs;
+use crate::test_run::{TestRun, Tier};
 use crate::{browser, scripts, size};
 use anyhow::{Context, Result};
 use clap::ValueEnum;

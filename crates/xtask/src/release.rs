@@ -80,7 +80,7 @@ pub(crate) fn pack_for_tests() -> Result<()> {
 pub(crate) fn pack_npm_for_tests() -> Result<()> {
     let site = xtask::root().join("target/npm-site");
     xtask::files::recreate(&site)?;
-    xtask::files::copy_into(&xtask::site::dist(), &site)?;
+    xtask::files::copy_into(&xtask::site::tested_draft(), &site)?;
     add_documents(&site)?;
     // The other archives would belong to another build.
     xtask::files::recreate(&xtask::tested_release())?;

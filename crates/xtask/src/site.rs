@@ -1,32 +1,27 @@
 //! Builds the site.
 //!
 //! A *module* is a WebAssembly program from `web/src/bin/`. The module `lab` has all diagrams and
-//! the code for web workers. A production build has three steps:
-//!
-//! 1. Cargo compiles the modules and the program `write-site` in parallel.
-//! 2. Trunk puts `lab` into a staging folder.
-//! 3. Trunk's post-build hook starts a second `xtask` process. It calls [`complete`] to write all
-//!    modules in their smallest form, and to add the scripts and the pages.
-//!
-//! A plain `trunk build` has no first step. Its pre-build hook installs the tools, and the other
-//! steps compile what they need.
+//! the code for web workers. The *production site* is the one that people publish, and only it goes
+//! into `dist/`. A *draft* is a site for development.
 
 mod bundle;
 mod draft;
 mod modules;
 mod page_reuse;
+mod production;
 mod shrink;
 
 pub use draft::{
     Stage, renew_diagrams, renew_scripts, restore_service_worker, write as write_draft,
 };
 pub use modules::{SCENARIO_SUFFIX, STANDALONE, deny_warnings};
+pub use production::{check_trunk, complete};
 
 use self::modules::{ALL_PROGRAMS, WEB_PROFILE};
 use crate::process_group::ProcessGroup;
 use crate::stamp::{BuildStamp, digest_without_tests};
-use crate::tools::{self, Requirement};
-use anyhow::{Context, Result};
+use crate::{files, tools};
+use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -59,19 +54,16 @@ pub fn diagrams() -> Result<Vec<String>> {
     Ok(folders.map(|it| it.file_name().display().to_string()).filter(|id| is_diagram(id)).collect())
 }
 
-/// Returns the folder into which the site is built.
+/// Returns the folder of the production site.
 #[must_use]
 pub fn dist() -> PathBuf {
     crate::root().join("dist")
 }
 
-/// Returns the folder of the draft that the tests open. It is [`dist`], unless that folder holds
-/// the production build.
+/// Returns the folder of the complete draft, which the tests open.
 #[must_use]
 pub fn tested_draft() -> PathBuf {
-    // A draft does not compile the module `all`.
-    let is_production = assets_path(&dist()).is_ok_and(|it| has_module(&dist().join(it), "all"));
-    if is_production { crate::root().join("target/draft-site") } else { dist() }
+    crate::root().join("target/draft-site")
 }
 
 /// Returns true if a site's folder of assets has the compiled module with this name.
@@ -103,15 +95,21 @@ pub enum BuildMode<'a> {
     /// A fast build, in which one unoptimised module runs all diagrams. If a diagram is
     /// named, only that diagram gets complete static images.
     Draft(Option<&'a str>),
-    /// A draft in [`tested_draft`], with the images of one diagram.
-    TestedDraft,
 }
 
-/// The program that writes the pages and the images of the production site.
-const PAGE_WRITER: &str = "write-site";
+impl BuildMode<'_> {
+    /// The draft of the tests, which need the static images of only one diagram.
+    pub const TESTED_DRAFT: Self = Self::Draft(Some("cap"));
 
-/// The only diagram whose static images the tested draft has.
-const TESTED_DIAGRAM: &str = "cap";
+    /// Returns the folder into which the site is built.
+    #[must_use]
+    pub fn folder(self) -> PathBuf {
+        match self {
+            Self::Production => dist(),
+            Self::Draft(_) => tested_draft(),
+        }
+    }
+}
 
 /// Starts to compile the modules of a build at low priority, so that they use the cores that other
 /// work leaves idle. A later [`build`] finds the results.
@@ -127,7 +125,7 @@ pub fn compile_in_background(mode: BuildMode<'_>) -> Result<Vec<ProcessGroup>> {
     };
     let builds = match mode {
         BuildMode::Production => vec![(WEB_PROFILE, ALL_PROGRAMS)],
-        BuildMode::Draft(_) | BuildMode::TestedDraft => [modules::FIGURES, modules::CHECKERS]
+        BuildMode::Draft(_) => [modules::FIGURES, modules::CHECKERS]
             .map(|programs| (modules::QUICK_PROFILE, programs.arguments))
             .into(),
     };
@@ -149,19 +147,16 @@ pub fn compile_lab() -> Result<PathBuf> {
 pub fn build(mode: BuildMode<'_>) -> Result<()> {
     // A stamp file records the mode of the last build. `modes` starts with the requested mode,
     // followed by the more complete modes that also satisfy it. "whole" is the production build.
-    let (output, stamp_name, modes): (_, _, &[&str]) = match mode {
-        BuildMode::Production => (dist(), "site", &["whole"]),
-        BuildMode::Draft(None) => (dist(), "site", &["draft", "whole"]),
-        BuildMode::Draft(Some(id)) => (dist(), "site", &[&format!("draft:{id}"), "draft", "whole"]),
-        BuildMode::TestedDraft => (tested_draft(), "draft-site", &["draft"]),
+    let (stamp_name, modes): (_, &[&str]) = match mode {
+        BuildMode::Production => ("site", &["whole"]),
+        BuildMode::Draft(None) => ("draft-site", &["draft"]),
+        BuildMode::Draft(Some(id)) => ("draft-site", &[&format!("draft:{id}"), "draft"]),
     };
     let file = crate::root().join(format!("target/{stamp_name}.stamp"));
-    let sources = digest_without_tests(&sources())?;
-    let stamp = BuildStamp { file, sources, output: &output, modes };
-    let only = if let BuildMode::Draft(only) = mode { only } else { Some(TESTED_DIAGRAM) };
-    stamp.build(|| match mode {
-        BuildMode::Production => compile().and_then(|()| trunk(&output)),
-        BuildMode::Draft(_) | BuildMode::TestedDraft => draft::write(Stage::Images, only, &output),
+    let (sources, output) = (digest_without_tests(&sources())?, mode.folder());
+    BuildStamp { file, sources, output: &output, modes }.build(|| match mode {
+        BuildMode::Production => production::write(&output),
+        BuildMode::Draft(only) => draft::write(Stage::Images, only, &output),
     })
 }
 
@@ -177,40 +172,32 @@ fn side_by_side(jobs: &[Job<'_>]) -> Result<()> {
     })
 }
 
-/// Compiles a native program of the workspace.
-fn compile_native(program: &str) -> Result<()> {
-    tools::run(tools::command("cargo").args(["build", "--quiet", "--bin", program]))
-}
-
-/// Compiles everything that Trunk and its hook need.
-fn compile() -> Result<()> {
-    tools::install(&[Requirement::WasmTarget])?;
-    side_by_side(&[
-        &|| compile_native(PAGE_WRITER),
-        &|| modules::compile(WEB_PROFILE, ALL_PROGRAMS).map(drop),
-        &|| tools::install(&[Requirement::Site]),
-    ])
-}
-
-fn trunk(output: &Path) -> Result<()> {
-    let mut trunk = tools::command("trunk");
-    modules::with_flags(&mut trunk).args(["build", "--dist"]).arg(output);
-    // The tools are installed, so the pre-build hook in Trunk.toml has nothing to do.
-    trunk.env("BIVALENT_STARTED_BY_XTASK", "1");
-    // Trunk refuses NO_COLOR=1, because it accepts only true and false.
-    tools::run(trunk.env_remove("NO_COLOR"))?;
-    // Trunk leaves its lock behind, which would be published with the site.
-    fs::remove_file(output.join(".trunk-lock")).context("cannot delete Trunk's lock")
-}
-
-/// Completes the site in Trunk's staging folder, which holds the module `lab`.
+/// Compiles the command `bivalent` unless it is up to date, and returns its path. The site's build,
+/// the tests and an author all use this one build of it.
 ///
 /// # Errors
-/// Fails if a build step fails.
-pub fn complete(site: &Path) -> Result<()> {
-    modules::write_optimised(ALL_PROGRAMS, &site.join(modules::FOLDER))?;
-    bundle::assemble(site)?;
-    tools::run(tools::command("cargo").args(["run", "--quiet", "--bin", PAGE_WRITER]).arg(site))
+/// Fails if the command does not compile.
+pub fn compile_command() -> Result<PathBuf> {
+    let mut cargo = tools::command("cargo");
+    let mut programs = built_programs(cargo.args(["build", "--quiet", "--bin", "bivalent"]))?;
+    programs.pop().context("cargo has built no program")
+}
+
+/// Runs `cargo build`, and returns the paths of the programs that it has built or found up to date.
+fn built_programs(cargo: &mut Command) -> Result<Vec<PathBuf>> {
+    cargo.args(["--message-format", "json-render-diagnostics"]).stderr(Stdio::inherit());
+    let output = cargo.output().context("cannot start cargo")?;
+    ensure!(output.status.success(), "the code does not compile: {}", output.status);
+    let lines = String::from_utf8(output.stdout)?;
+    let messages = lines.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
+    Ok(messages.filter_map(|message| Some(message["executable"].as_str()?.into())).collect())
+}
+
+/// Adds everything but the pages to a site that has its modules. `write_licences` adds that file.
+fn add_scripts(site: &Path, write_licences: impl FnOnce(&Path) -> Result<()>) -> Result<()> {
+    write_licences(site)?;
+    files::copy_into(&crate::root().join("static/histories"), &site.join("histories"))?;
+    bundle::assemble(site)
 }
 
 /// Adds the pages, images and precomputed results to a site that has its scripts and modules. If

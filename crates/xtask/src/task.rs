@@ -8,7 +8,6 @@ use std::env;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use xtask::engine::Engine;
-use xtask::licences;
 use xtask::site::{self, BuildMode};
 use xtask::tools::{self, Requirement};
 
@@ -101,7 +100,7 @@ enum Task {
         /// The only language to update or create, such as de
         language: Option<String>,
     },
-    /// Build the production site into dist/
+    /// Build the production site into dist/, and the command bivalent
     Build,
     /// Pack a release into target/dist/: the site, the commands, the source code and the npm package
     Dist {
@@ -118,7 +117,7 @@ enum Task {
         #[arg(long, value_name = "URL")]
         base: String,
     },
-    // The pre-build hook in Trunk.toml runs this command if a user has started Trunk directly.
+    // The pre-build hook in Trunk.toml runs this command.
     #[command(hide = true)]
     InstallSiteTools,
     // Trunk runs this command after it has compiled, as the post-build hook in Trunk.toml.
@@ -157,7 +156,7 @@ pub fn run() -> ExitCode {
         Task::Pages { base } => release::pages::build(&base),
         Task::Book { base } => book(&base),
         Task::Messages { action, language } => messages(&action, language.as_deref()),
-        Task::Build => build_site(),
+        Task::Build => build(),
         Task::InstallSiteTools => tools::install(&[Requirement::Site]),
         Task::CompleteSite => complete_site(),
         Task::BuildStage { job, folder, diagram } => job.run(diagram.as_deref(), &folder),
@@ -183,6 +182,17 @@ fn build_site() -> Result<()> {
     site::build(BuildMode::Production)
 }
 
+/// Builds the production site and the command, and says where they are.
+fn build() -> Result<()> {
+    build_site()?;
+    let command = site::compile_command()?;
+    let folder = command.parent().context("the command has no folder")?;
+    println!("\nThe site is in {}.", site::dist().display());
+    println!("The command is {}. To call it by its name, run:", command.display());
+    println!("  export PATH=\"{}:$PATH\"", folder.display());
+    Ok(())
+}
+
 fn check_size(folder: Option<PathBuf>) -> Result<()> {
     browser::check_chromium()?;
     let outdated = Outdated::from_environment();
@@ -194,7 +204,6 @@ fn check_size(folder: Option<PathBuf>) -> Result<()> {
 
 fn complete_site() -> Result<()> {
     let staging = env::var_os("TRUNK_STAGING_DIR").context("only Trunk runs this command")?;
-    licences::write(staging.as_ref())?;
     site::complete(staging.as_ref())
 }
 
@@ -210,9 +219,11 @@ fn messages(action: &str, language: Option<&str>) -> Result<()> {
 
 fn shots(sheets: Option<&str>, pages: &[String]) -> Result<()> {
     // A sheet does not depend on the page's speed, so an unoptimised draft gives the same frames.
-    if sheets.is_some() { site::build(BuildMode::Draft(None)) } else { build_site() }?;
+    let mode = if sheets.is_some() { BuildMode::Draft(None) } else { BuildMode::Production };
+    site::build(mode)?;
     tools::install(&[Requirement::Browser(Engine::Chromium)])?;
     let mut cargo = tools::command("cargo");
     cargo.args(["run", "-q", "--example", "shots", "--"]).args(sheets);
+    cargo.env(site::VARIABLE, mode.folder());
     tools::run(cargo.args(pages))
 }

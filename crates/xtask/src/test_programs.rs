@@ -1,44 +1,12 @@
-//! Builds and runs test programs, and records the time of each test.
+//! Builds test programs, and lists their tests.
 //!
 //! A *test program* is one executable that Cargo builds from tests, such as a package's unit tests.
-//! A test's attribute `#[ignore = "…"]` names the command that runs it, and so decides its [`Tier`].
 
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::Value;
-use std::fmt::Write;
-use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::time::Instant;
-use std::{fs, iter};
 use xtask::tools;
-
-/// The folder of the recorded times. It has one file for each kind of test.
-const TIMES_FOLDER: &str = "target/test-times";
-
-/// The number of slowest tests that are printed after a run.
-const SLOWEST_COUNT: usize = 10;
-
-/// The end of the reason of each ignored test that only the full tier runs.
-const FULL_TIER_MARK: &str = "cargo xtask test --full";
-
-/// A set of tests. Each set includes the previous one.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Tier {
-    /// The tests that are not ignored.
-    Quick,
-    /// All tests except those whose reason ends with [`FULL_TIER_MARK`].
-    Default,
-    Full,
-}
-
-/// The numbers of tests in one or more runs.
-#[derive(Default)]
-pub(crate) struct Counts {
-    pub(crate) passed: usize,
-    /// The tests that belong to a larger tier.
-    pub(crate) left_out: usize,
-}
 
 /// The kinds of test program.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -59,7 +27,7 @@ pub(crate) struct Program {
     /// The folder of the program's modules within the workspace.
     pub(crate) modules: PathBuf,
     /// The package's folder and the name of the Cargo target, such as `crates/engine/consistency all`.
-    name: String,
+    pub(crate) name: String,
     executable: PathBuf,
     /// The package's folder, in which Cargo would run the program.
     folder: PathBuf,
@@ -91,7 +59,8 @@ impl Program {
         })
     }
 
-    fn command(&self) -> Command {
+    /// Returns a command that starts the program as Cargo would.
+    pub(crate) fn command(&self) -> Command {
         let mut command = tools::command(&self.executable.to_string_lossy());
         command.current_dir(&self.folder).env("CARGO_MANIFEST_DIR", &self.folder);
         command
@@ -104,9 +73,14 @@ impl Program {
         Ok(String::from_utf8(output.stdout)?)
     }
 
+    /// Returns the names of the tests to run, whatever their tier.
+    pub(crate) fn tests(&self) -> Result<Vec<String>> {
+        self.only.clone().map_or_else(|| self.list(&[]), Ok)
+    }
+
     /// Limits the program to the tests whose names pass a test.
     pub(crate) fn retain_tests(&mut self, mut is_kept: impl FnMut(&str) -> bool) -> Result<()> {
-        let mut names = self.only.take().map_or_else(|| self.list(&[]), Ok)?;
+        let mut names = self.tests()?;
         names.retain(|name| is_kept(name));
         self.only = Some(names);
         Ok(())
@@ -158,96 +132,8 @@ pub(crate) fn require_tests(programs: &[Program], prefixes: &[&str]) -> Result<(
     }
 }
 
-/// The settings of one run of test programs.
-pub(crate) struct TestRun<'a> {
-    /// The kind of test, which names the file of the recorded times.
-    pub(crate) kind: &'a str,
-    /// The number of tests that run at once.
-    pub(crate) threads: usize,
-    pub(crate) tier: Tier,
-    /// Parts of the names of the tests to run. Without any, the whole tier runs.
-    pub(crate) filters: &'a [&'a str],
-    /// The environment variables of each program.
-    pub(crate) variables: &'a [(&'a str, &'a str)],
-}
-
-impl TestRun<'_> {
-    /// Runs all programs, even after a failure, and then prints the slowest tests.
-    pub(crate) fn run(&self, programs: &[Program]) -> Result<Counts> {
-        let (mut times, mut failed, mut counts) = (Vec::new(), Vec::new(), Counts::default());
-        for program in programs.iter().filter(|it| !it.only.as_ref().is_some_and(Vec::is_empty)) {
-            println!("\n--- {}", program.name);
-            if !self.run_program(program, &mut times, &mut counts)? {
-                failed.push(program.name.as_str());
-            }
-        }
-        let unmatched =
-            self.filters.iter().find(|it| !times.iter().any(|(_, test)| test.contains(**it)));
-        self.record(times)?;
-        ensure!(failed.is_empty(), "tests failed in: {}", failed.join(", "));
-        // Otherwise a renamed test would silently drop out of its step.
-        if let Some(filter) = unmatched {
-            bail!("no test has {filter:?} in its name");
-        }
-        Ok(counts)
-    }
-
-    /// Runs one program, and adds the seconds and the name of each test to `times`. Returns true if
-    /// all tests passed.
-    fn run_program(
-        &self,
-        program: &Program,
-        times: &mut Vec<(f32, String)>,
-        counts: &mut Counts,
-    ) -> Result<bool> {
-        let mut command = program.command();
-        command.arg(format!("--test-threads={}", self.threads));
-        command.args((self.tier != Tier::Quick).then_some("--include-ignored"));
-        if self.tier == Tier::Default {
-            let left_out = program.ignored_tests(FULL_TIER_MARK)?;
-            counts.left_out += left_out.len();
-            // Without `--exact`, a name would also skip the tests whose names contain it.
-            command.arg("--exact").args(left_out.iter().flat_map(|name| ["--skip", name]));
-        }
-        if let Some(tests) = &program.only {
-            command.arg("--exact").args(tests);
-        }
-        command.args(self.filters).envs(self.variables.iter().copied()).stdout(Stdio::piped());
-        let mut child =
-            command.spawn().with_context(|| format!("cannot start {}", program.name))?;
-        let output = child.stdout.take().context("the program has no output")?;
-        let (start, mut ends) = (Instant::now(), Vec::new());
-        for line in BufReader::new(output).split(b'\n') {
-            let line = String::from_utf8_lossy(&line?).into_owned();
-            println!("{line}");
-            if let Some(test) = finished_test(&line) {
-                counts.passed += usize::from(line.ends_with(" ... ok"));
-                counts.left_out += usize::from(line.contains(" ... ignored"));
-                ends.push((start.elapsed().as_secs_f32(), format!("{} {test}", program.name)));
-            }
-        }
-        times.extend(durations(&ends, self.threads));
-        Ok(child.wait()?.success())
-    }
-
-    /// Writes all times to a file, slowest first, and prints the first of them.
-    fn record(&self, mut times: Vec<(f32, String)>) -> Result<()> {
-        times.sort_by(|a, b| b.0.total_cmp(&a.0));
-        let mut table = String::new();
-        for (seconds, test) in &times {
-            writeln!(table, "{seconds:>8.2} s  {test}")?;
-        }
-        let file = format!("{TIMES_FOLDER}/{}.txt", self.kind);
-        fs::create_dir_all(xtask::root().join(TIMES_FOLDER)).context(TIMES_FOLDER)?;
-        fs::write(xtask::root().join(&file), &table).with_context(|| file.clone())?;
-        println!("\nThe slowest of {} tests ({file} lists all):", times.len());
-        table.lines().take(SLOWEST_COUNT).for_each(|line| println!("{line}"));
-        Ok(())
-    }
-}
-
 /// Returns the test's name from a line such as `test a::b ... ok`.
-fn finished_test(line: &str) -> Option<&str> {
+pub(crate) fn finished_test(line: &str) -> Option<&str> {
     Some(line.strip_prefix("test ")?.split_once(" ... ")?.0)
 }
 
@@ -255,17 +141,6 @@ fn finished_test(line: &str) -> Option<&str> {
 fn marked_test<'a>(line: &'a str, mark: &str) -> Option<&'a str> {
     let name = finished_test(line).filter(|_| line.contains(mark))?;
     Some(name.trim_end_matches(" - should panic"))
-}
-
-/// Returns each test's duration, given the tests' end times in ascending order.
-///
-/// Stable Rust does not report durations. However, its harness starts the tests in alphabetical
-/// order: first one on each thread, and then one whenever another test ends.
-fn durations(ends: &[(f32, String)], threads: usize) -> Vec<(f32, String)> {
-    let starts = iter::repeat_n(0.0, threads).chain(ends.iter().map(|(end, _)| *end));
-    let mut by_name = ends.to_vec();
-    by_name.sort_by(|a, b| a.1.cmp(&b.1));
-    by_name.into_iter().zip(starts).map(|((end, test), start)| (end - start, test)).collect()
 }
 
 #[cfg(test)]
@@ -282,17 +157,11 @@ mod tests {
 
     #[test]
     fn the_reason_of_an_ignored_test_decides_its_tier() {
-        let full_tier_test = |line: &str| marked_test(line, FULL_TIER_MARK).map(str::to_owned);
+        let full_tier_test =
+            |line: &str| marked_test(line, "cargo xtask test --full").map(str::to_owned);
         let ignored = |reason| format!("test a::b ... ignored, slow: {reason}");
         assert_eq!(full_tier_test(&ignored("cargo xtask test --full")), Some("a::b".into()));
         assert_eq!(full_tier_test(&ignored("cargo xtask test")), None);
         assert_eq!(full_tier_test("test a::b ... ok"), None);
-    }
-
-    #[test]
-    fn a_test_starts_when_a_thread_becomes_free() {
-        let named = |times: [(f32, &str); 4]| times.map(|(time, test)| (time, test.to_owned()));
-        let ends = named([(1.0, "b"), (3.0, "c"), (8.0, "a"), (9.0, "d")]);
-        assert_eq!(durations(&ends, 2), named([(8.0, "a"), (1.0, "b"), (2.0, "c"), (6.0, "d")]));
     }
 }

@@ -68,8 +68,10 @@ const OPTIMISER_LOCK: &str = include_str!("../optimiser/package-lock.json");
 pub enum Requirement {
     /// The tools that build a draft: the wasm target, wasm-bindgen and esbuild.
     Draft,
-    /// The tools that build the production site: those of a draft, Trunk and `wasm-opt`.
+    /// The tools that build the production site: those of a draft, and `wasm-opt`.
     Site,
+    /// Trunk, which only the test of `trunk build` needs.
+    Trunk,
     /// The Rust target of the site's modules.
     WasmTarget,
     /// The npm packages, which include the linters of scripts and HTML.
@@ -122,7 +124,7 @@ pub fn install(requirements: &[Requirement]) -> Result<()> {
     let missing = system::Missing::find(requirements);
     let jobs: [(bool, &(dyn Fn() -> Result<()> + Sync)); 7] = [
         (true, &|| missing.install()),
-        (has(Requirement::Site), &|| install_cargo_tool("trunk")),
+        (has(Requirement::Trunk), &|| install_cargo_tool("trunk")),
         (builds_modules, &install_bindgen),
         (has(Requirement::Site), &install_optimiser),
         (has(Requirement::Deny), &|| install_cargo_tool("cargo-deny")),

@@ -392,7 +392,7 @@ fn no_two_headings_are_the_same() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test --full"]
+#[ignore = "slow: cargo xtask test"]
 fn every_expectation_of_the_chapter_is_met() {
     BuiltBook::chapter(folder("chapter-expectations"), "https://example.org");
 }

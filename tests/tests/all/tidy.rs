@@ -184,6 +184,18 @@ fn the_diagrams_have_no_debug_assertion_that_their_profile_would_skip() {
     }
 }
 
+/// Cargo would skip such tests silently, or compile a whole library again for no test.
+#[test]
+fn a_library_has_a_test_program_exactly_if_it_has_unit_tests() {
+    for package in packages() {
+        let targets = package["targets"].as_array().expect("targets");
+        let Some(library) = targets.iter().find(|it| it["kind"][0] == "lib") else { continue };
+        let folder = PathBuf::from(text(&library["src_path"])).with_file_name("");
+        let has_tests = files(&folder, &["rs"]).iter().any(|it| read(it).contains("#[test]"));
+        assert_eq!(library["test"], has_tests, "`[lib] test` of {}", package["name"]);
+    }
+}
+
 #[test]
 fn modules_are_short() {
     let modules = sources().into_iter().filter(|file| !file.ends_with("tests.rs"));

@@ -17,7 +17,7 @@ use xtask::server::Server;
 fn chapter() -> &'static (BuiltBook, Server) {
     static CHAPTER: OnceLock<(BuiltBook, Server)> = OnceLock::new();
     CHAPTER.get_or_init(|| {
-        let server = Server::start(&xtask::site::dist(), 0).expect("a free port");
+        let server = Server::start(&suite::site::folder(), 0).expect("a free port");
         (BuiltBook::chapter(folder("chapter"), &server.url()), server)
     })
 }
@@ -271,7 +271,7 @@ fn a_whole_chapter_runs_from_one_module_within_its_budget() {
     let files = crate::reader::strings(&browser.run(files, &[]));
     let base = server.url();
     let size = |file: &str| {
-        gzipped_size(&xtask::site::dist().join(file.split('?').next().unwrap_or(file)))
+        gzipped_size(&suite::site::folder().join(file.split('?').next().unwrap_or(file)))
     };
     let limit = 3_850_000;
     let bytes: u64 = files.iter().filter_map(|url| url.strip_prefix(&base)).map(size).sum();

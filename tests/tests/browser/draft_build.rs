@@ -164,7 +164,7 @@ fn a_draft_has_the_files_of_the_production_build_except_its_modules_and_images()
 }
 
 #[test]
-#[ignore = "needs the built site: cargo xtask test --full"]
+#[ignore = "needs the production site: cargo xtask test --full"]
 fn the_production_build_has_every_image_of_its_catalogue() {
     let site = xtask::site::dist();
     let catalogue = fs::read_to_string(site.join("catalogue.json")).expect("the catalogue");

@@ -14,7 +14,7 @@ fn wait_for_design_count(reader: &Reader, comparison: &str) {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn designs_appear_incrementally_and_a_click_selects_one() {
-    let server = site::serve(&xtask::site::dist());
+    let server = site::serve(&site::folder());
     let reader = Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
     // The site has precomputed results for the default run, so that run would need no workers.
     reader.open(&format!("{}frontier/?v=1&runs=1&t=1&view=products", server.url()));

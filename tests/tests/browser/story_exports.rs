@@ -148,7 +148,7 @@ fn new_reader() -> Reader {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_file_from_the_command_runs_from_a_disk() {
-    new_reader().check_offline_file("production.html", &standalone_html(&xtask::site::dist()));
+    new_reader().check_offline_file("production.html", &standalone_html(&suite::site::folder()));
 }
 
 #[test]
@@ -209,7 +209,7 @@ fn both_files_perform_a_scenario() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_sandboxed_frame_runs_the_file_or_lists_its_steps() {
-    let html = standalone_html(&xtask::site::dist()).replace('&', "&amp;").replace('"', "&quot;");
+    let html = standalone_html(&suite::site::folder()).replace('&', "&amp;").replace('"', "&quot;");
     let frame = |id, sandbox| {
         format!(
             "<iframe id={id} sandbox='{sandbox}' width=700 height=900 srcdoc=\"{html}\"></iframe>"

@@ -130,7 +130,7 @@ fn the_link_the_embed_the_offline_file_and_their_prints_have_no_english() {
     eval_on_figure(&reader, "inside('.caption .go').click()");
     reader.wait_for("the step in the address", "return location.hash.endsWith('&step=2')");
 
-    let dist = xtask::site::dist();
+    let dist = site::folder();
     story(&folder, "html", &["--site", dist.to_str().expect("a path")]);
     let file = url::Url::from_file_path(folder.join("preis-offline.html")).expect("a path");
     let embed = serve_host_page("", &story(&folder, "embed", &["--no-script"]));

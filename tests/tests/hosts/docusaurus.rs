@@ -14,7 +14,7 @@ const EMBED_AWKWARD_STORY: &str = "\
 fn build() -> Project {
     let project = Project::new("docusaurus", "docusaurus");
     project.link_packages();
-    project.copy(&xtask::site::dist(), "static/bivalent");
+    project.copy(&suite::site::folder(), "static/bivalent");
     project.append("awkward.toml", AWKWARD_STORY);
     project.run(&(snippets("Docusaurus", "sh").concat() + EMBED_AWKWARD_STORY));
     project.append("docs/raft.mdx", &snippets("Docusaurus", "mdx").join("\n"));

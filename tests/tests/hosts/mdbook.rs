@@ -124,7 +124,7 @@ fn a_story_is_live_and_printed() {
 fn a_relative_base_works_at_every_depth() {
     let project = project("mdbook-relative");
     project.replace("book.toml", "command = \"bivalent mdbook\"\n", "");
-    project.copy(&xtask::site::dist(), "src/bivalent");
+    project.copy(&suite::site::folder(), "src/bivalent");
     build(&project, Some("bivalent"));
     // The print page would open a dialog.
     project.replace("book/html/print.html", "window.print", "Object");
@@ -141,7 +141,7 @@ fn a_relative_base_may_name_a_site_beside_the_built_book() {
     let project = project("mdbook-bases");
     project.append("src/part/file.md", "\n```bivalent\ninsight 3\n```\n");
     build(&project, Some("../bivalent"));
-    project.copy(&xtask::site::dist(), "book/bivalent");
+    project.copy(&suite::site::folder(), "book/bivalent");
     let served = project.serve("book");
     let reader = Reader::open(&format!("{}html/part/file.html", served.url));
     let link = "return (await fetch(document.querySelector('blockquote a').href)).status";

@@ -27,7 +27,7 @@ const TYPESETTERS: [(&str, &str, &str, &str); 2] = [
 
 fn recipe(name: &str) -> Project {
     let project = Project::new("mkdocs", name);
-    project.copy(&xtask::site::dist(), "docs/bivalent");
+    project.copy(&suite::site::folder(), "docs/bivalent");
     // The release's copy of the site has this file, which MkDocs would take for a page.
     project.append("docs/bivalent/README.md", "# Bivalent\n");
     project.append("mkdocs.yml", &snippet("MkDocs Material", "yaml"));

@@ -11,8 +11,7 @@ const EXPORT: &str = "myst build --tex --strict";
 
 fn project(name: &str, page: &str) -> Project {
     let project = Project::new("myst", name);
-    std::fs::copy(xtask::site::dist().join("myst.mjs"), project.dir.join("myst.mjs"))
-        .expect("myst.mjs");
+    std::fs::copy(site::folder().join("myst.mjs"), project.dir.join("myst.mjs")).expect("myst.mjs");
     project.append("myst.yml", &snippet("MyST", "yaml"));
     project.append("index.md", page);
     project

@@ -12,7 +12,7 @@ const EMBED_AWKWARD_STORY: &str = "\
 /// Renders a book whose chapter is in a folder.
 fn build(format: &str) -> Project {
     let project = Project::new("quarto", &format!("quarto-{format}"));
-    project.copy(&xtask::site::dist(), "bivalent");
+    project.copy(&suite::site::folder(), "bivalent");
     project.append("_quarto.yml", &snippet("Quarto", "yaml"));
     project.append("part/awkward.toml", AWKWARD_STORY);
     let commands = snippets("Quarto", "sh").concat();
@@ -80,7 +80,7 @@ fn a_pdf_has_every_step() {
 #[ignore = "needs the hosts: cargo xtask test --hosts"]
 fn a_page_with_embedded_resources_is_live_or_lists_its_steps() {
     let project = Project::new("quarto", "quarto-embedded");
-    project.copy(&xtask::site::dist(), "bivalent");
+    project.copy(&suite::site::folder(), "bivalent");
     project.run(&format!("rm _quarto.yml\n{}", snippets("Quarto", "sh").concat()));
     project.run("bivalent story embed raft.toml --images . --base bivalent > _plain.html");
     project.run("bivalent story render raft.toml --no-animation");

@@ -1,14 +1,13 @@
 //! Writes a captioned animation as a GIF. [`lab::slides`] draws its frames.
 
 use super::options::{PictureArgs, check_frame_pixels};
-use crate::terminal;
+use crate::progress::Step;
 use anyhow::{Result, ensure};
 use figure::image;
 use lab::slides::{Format, Slides};
 use scene::Scene;
 use scene::tokens::Theme;
 use site::raster::{Animation, Frame, Rasterizer};
-use std::io::{self, IsTerminal};
 use svg::Coloring;
 
 /// The smallest size that leaves room for a picture between its title and its caption.
@@ -45,22 +44,16 @@ impl<'a> Gif<'a> {
         rasterizer: &mut Rasterizer,
         description: &str,
     ) -> Result<Vec<u8>> {
+        let step = Step::start("Playing the run");
         let mut scenes: Vec<Scene> = (0..).map_while(|index| slides.draw(index)).collect();
         let legend = if self.args.legend { slides.entry().legend_of(view) } else { &[] };
         image::append_footers(&mut scenes, legend, slides.link());
         let theme = self.args.raster_theme();
         let frames = frames(&scenes, slides.durations_ms(), theme);
-        let total = frames.len();
-        let is_terminal = io::stderr().is_terminal();
         let scale = self.args.scale.unwrap_or(1.0) * slides.scale();
-        rasterizer.gif(&Animation { frames: &frames, scale, theme, description }, |done| {
-            let line = format!("Drawing picture {done} of {total}");
-            if is_terminal {
-                // The last update erases the progress line.
-                let line = if done < total { line } else { " ".repeat(line.len()) };
-                terminal::print_stderr(&format!("{line}\r"));
-            }
-        })
+        let animation = Animation { frames: &frames, scale, theme, description };
+        step.turn_to("Drawing the pictures");
+        rasterizer.gif(&animation, |done| step.count(done, frames.len()))
     }
 }
 

@@ -1,21 +1,15 @@
 //! Executes the runs of a sweep on all cores.
 
 use crate::interrupt::Interrupt;
+use crate::progress::Step;
 use crate::terminal::print_stderr;
 use anyhow::Result;
 use figure::Entry;
 use figure::curves::SampledRun;
 use lab::sweep::{self, Outcomes, Plan, Shard};
-use std::env;
-use std::io::{self, IsTerminal};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc;
 use std::thread;
-use std::time::{Duration, Instant};
-
-/// The environment variable that overrides the time between two progress reports, in milliseconds.
-/// A test sets it to learn without delay that a run has completed.
-const PROGRESS_VARIABLE: &str = "BIVALENT_PROGRESS_MS";
 
 /// Executes the runs of one shard. After an interrupt, returns the runs completed so far.
 ///
@@ -72,51 +66,15 @@ fn on_all_cores<T: Sync, R: Send>(
         }
         // The receiver's iterator ends only when every sender is gone.
         drop(sender);
-        let mut progress = Progress::new(runs.len());
-        let results = receiver.into_iter().inspect(|_| progress.advance()).collect();
-        progress.end();
-        results
-    })
-}
-
-/// Reports progress on stderr: one updating line on a terminal, otherwise a line every 10 seconds.
-struct Progress {
-    done: usize,
-    total: usize,
-    is_terminal: bool,
-    interval: Duration,
-    last_report: Instant,
-}
-
-impl Progress {
-    fn new(total: usize) -> Self {
-        let is_terminal = io::stderr().is_terminal();
-        let default_ms = if is_terminal { 100 } else { 10_000 };
-        let chosen_ms = env::var(PROGRESS_VARIABLE).ok().and_then(|text| text.parse::<u64>().ok());
-        let interval = Duration::from_millis(chosen_ms.unwrap_or(default_ms));
-        Self { done: 0, total, is_terminal, interval, last_report: Instant::now() }
-    }
-
-    fn advance(&mut self) {
-        self.done += 1;
-        if self.last_report.elapsed() < self.interval {
-            return;
-        }
-        self.last_report = Instant::now();
-        let (begin, end) = if self.is_terminal { ("\r", "") } else { ("", "\n") };
-        print_stderr(&format!("{begin}{} of {} runs{end}", self.done, self.total));
-    }
-
-    fn end(&self) {
-        if self.is_terminal {
-            // The line is overwritten with blanks.
-            print_stderr(&format!("\r{:40}\r", ""));
-        }
-        if self.done < self.total {
+        let step = Step::logged("Simulating the runs");
+        let counted = (1..).zip(receiver).inspect(|(done, _)| step.count(*done, runs.len()));
+        let results: Vec<R> = counted.map(|(_, result)| result).collect();
+        let (done, total) = (results.len(), runs.len());
+        if done < total {
             print_stderr(&format!(
-                "note: The sweep was interrupted after {} of {} runs.\n",
-                self.done, self.total
+                "note: The sweep was interrupted after {done} of {total} runs.\n"
             ));
         }
-    }
+        results
+    })
 }

@@ -293,7 +293,7 @@ fn an_interrupted_sweep_prints_its_completed_runs() {
     stderr.read_to_string(&mut err).expect("text");
     let output = sweep.wait_with_output().expect("the sweep ends");
     let out = String::from_utf8_lossy(&output.stdout);
-    assert!(err.starts_with("1 of 100000 runs\n"), "{err}");
+    assert!(err.starts_with("Simulating the runs: 1 of 100000\n"), "{err}");
     assert_eq!((output.status.code(), out.lines().count()), (Some(2), 2), "{out}{err}");
     assert!(err.contains("interrupted after "), "{err}");
 }

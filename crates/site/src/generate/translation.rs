@@ -3,7 +3,7 @@
 //! A translation has its own pages, texts and static images. It shares the scripts, the modules,
 //! the precomputed results and the social cards with the English site.
 
-use super::{Builder, Options, in_parallel};
+use super::{Builder, Options};
 use crate::{messages, search};
 use anyhow::{Context, Result};
 use catalogue::ENTRIES;
@@ -41,7 +41,9 @@ impl Builder<'_> {
             "search.json",
             serde_json::to_string(&search::translated_index(english))?,
         )?;
-        in_parallel(ENTRIES, |entry| self.write_translated_diagram(entry))?;
+        self.in_parallel("Drawing the diagrams", ENTRIES, |entry| {
+            self.write_translated_diagram(entry)
+        })?;
         self.write_translatable_pages()
     }
 

@@ -58,7 +58,7 @@ impl Job {
     /// Returns the folder that holds the job's draft, given the server's folder.
     pub(super) fn output(self, folder: &Path) -> PathBuf {
         // The tests open the draft with the images, so it goes where they find it.
-        if self == Self::Images { site::dist() } else { folder.join("staging") }
+        if self == Self::Images { site::tested_draft() } else { folder.join("staging") }
     }
 
     /// Builds the job's draft. This is the work of the child process.

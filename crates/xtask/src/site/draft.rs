@@ -1,12 +1,13 @@
 //! Builds *drafts*: sites for development, in which the module `lab` runs all diagrams.
 //!
-//! A draft does not use Trunk, which would process `lab` again after every edit of a script. It
-//! keeps its modules, licences and first pages in `target/draft-parts/`, and renews only the
+//! A draft keeps its modules, licences and first pages in `target/draft-parts/`, and renews only the
 //! outdated ones.
 
 use super::modules::{self, CHECKERS, FIGURES, Programs, QUICK_PROFILE};
 use super::page_reuse::{Results, add_pages};
-use super::{Job, assets_path, bundle, compile_native, side_by_side, site_command, write_pages};
+use super::{
+    add_scripts, assets_path, bundle, compile_command, side_by_side, site_command, write_pages,
+};
 use crate::stamp::{BuildStamp, digest_without_tests};
 use crate::tools::{self, Requirement, command};
 use crate::{files, licences};
@@ -63,7 +64,7 @@ pub fn write(stage: Stage, only: Option<&str>, site: &Path) -> Result<()> {
     let make_site = || assemble(site, |out| copy_modules(profile, out));
     if stage.has_images() {
         let compile_modules = || compile(profile, stage.programs(), &[]).map(drop);
-        side_by_side(&[&(|| compile_native("bivalent")) as Job<'_>, &compile_modules])?;
+        side_by_side(&[&|| compile_command().map(drop), &compile_modules])?;
         make_site()?;
         write_pages(site, only)
     } else {
@@ -110,10 +111,7 @@ pub fn restore_service_worker(site: &Path) -> Result<()> {
 fn assemble(site: &Path, write_modules: impl FnOnce(&Path) -> Result<()>) -> Result<()> {
     files::recreate(site)?;
     write_modules(&site.join(modules::FOLDER))?;
-    files::copy_into(&licence_folder()?, site)?;
-    // web/index.html names this folder for Trunk.
-    files::copy_into(&crate::root().join("static/histories"), &site.join("histories"))?;
-    bundle::assemble(site)
+    add_scripts(site, |out| files::copy_into(&licence_folder()?, out))
 }
 
 /// Compiles programs, installs the missing tools, and renews the parts that come from the programs.

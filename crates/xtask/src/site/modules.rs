@@ -1,13 +1,12 @@
 //! Compiles the WebAssembly modules. They share one profile and one set of features, so that Cargo
 //! compiles each diagram once.
 
-use super::shrink;
+use super::{built_programs, shrink};
 use crate::tools::{self, in_parallel};
-use anyhow::{Context, Result, ensure};
-use serde_json::Value;
+use anyhow::{Result, ensure};
 use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 use std::{env, fs};
 
 /// The folder of the modules. web/index.html names it too.
@@ -104,13 +103,7 @@ pub(super) fn cargo_arguments<'a>(profile: &'a str, programs: &[&'a str]) -> Vec
 /// Compiles the programs of `web` that the cargo arguments select. One call links them in parallel.
 pub(super) fn compile(profile: &str, programs: &[&str]) -> Result<Vec<PathBuf>> {
     let mut cargo = tools::command("cargo");
-    with_flags(&mut cargo).args(cargo_arguments(profile, programs));
-    cargo.args(["--message-format", "json-render-diagnostics"]).stderr(Stdio::inherit());
-    let output = cargo.output().context("cannot start cargo")?;
-    ensure!(output.status.success(), "the modules do not compile: {}", output.status);
-    let lines = String::from_utf8(output.stdout)?;
-    let messages = lines.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
-    Ok(messages.filter_map(|message| Some(message["executable"].as_str()?.into())).collect())
+    built_programs(with_flags(&mut cargo).args(cargo_arguments(profile, programs)))
 }
 
 /// Checks that the pages' modules compile without a warning. Cargo repeats the warnings of an earlier
