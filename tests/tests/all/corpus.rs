@@ -112,8 +112,12 @@ fn replay(wanted: impl Fn(&str) -> bool) {
             |line: &&&str| sampling::includes_diagram(&Link::parse(link_of(line)).0.diagram);
         for recorded in lines.iter().filter(is_selected) {
             scope.spawn(|_| {
-                let (now, shared) = replayed(recorded, &Link::parse_stored(link_of(recorded)).0);
-                let (again, _) = replayed(recorded, &Link::parse(&shared).0);
+                let stored = Link::parse_stored(link_of(recorded)).0;
+                let (now, shared) = replayed(recorded, &stored);
+                let again = match Link::parse(&shared).0 {
+                    link if link == stored => now.clone(),
+                    link => replayed(recorded, &link).0,
+                };
                 let report = if !matches(recorded, &now) {
                     format!("recorded: {}\nnow:      {now}", *recorded)
                 } else if again != now {

@@ -73,7 +73,7 @@ fn a_partition_on_the_latency_map_replays_the_read() {
     press(&mut figure, ActionId::Partition);
     assert_eq!(figure.report().headline.title, "Your read fails");
     let failure = "The linearizable read fails after 1.2 s. 3 attempts failed: blocked by the \
-                   partition (2) and no leader (1).";
+                   partition (2) and no leader (1). Its side of the partition (C) is not a majority.";
     assert_eq!(caption(&figure), failure);
     for view in ["curve", "map"] {
         assert!(!picture(&mut figure, view).contains("295 ms"), "{view}");
