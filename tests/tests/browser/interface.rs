@@ -10,13 +10,31 @@ use suite::interface::{missing_fields, recorded, recorded_entries, strings};
 use suite::site;
 use xtask::tools::{command, run};
 
+/// Returns the addresses of the pictures that a site lacks because it is a draft, which draws only
+/// those of `cap`.
+fn undrawn_pictures(folder: &Path) -> Vec<String> {
+    if xtask::site::has_module(&folder.join(site::assets_path(folder)), "all") {
+        return Vec::new();
+    }
+    let catalogue = fs::read_to_string(folder.join("catalogue.json")).expect("the catalogue");
+    let catalogue: Value = serde_json::from_str(&catalogue).expect("JSON");
+    let examples = catalogue["stills"].as_object().expect("the images").values();
+    let examples = examples.map(|path| path.as_str().expect("a path").to_owned());
+    let cards = catalogue::ENTRIES.iter().map(|entry| format!("{}/card.png", entry.id));
+    let steps = content::tours::all_steps().filter(|it| !it.step.link.starts_with("cap?"));
+    let steps = steps.map(|it| format!("tours/stills/{}.svg", it.id));
+    examples.chain(cards).chain(steps).filter(|path| !path.starts_with("cap/")).collect()
+}
+
 #[test]
 #[ignore = "needs the built site: cargo xtask test"]
 fn the_site_keeps_its_addresses() {
     let dist = site::folder();
+    let undrawn = undrawn_pictures(&dist);
     for address in strings(recorded("addresses")) {
         let path = dist.join(address);
-        assert!(path.is_file() || path.join("index.html").is_file(), "{address} is gone");
+        let is_there = path.is_file() || path.join("index.html").is_file();
+        assert!(is_there || undrawn.iter().any(|it| it == address), "{address} is gone");
     }
     for (file, fields) in recorded_entries("site json") {
         let text = fs::read_to_string(dist.join(file)).expect(file);
