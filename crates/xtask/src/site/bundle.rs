@@ -116,8 +116,9 @@ fn bundle_standalone(site: &Path, out: &Path) -> Result<()> {
     let mut command = esbuild(out, STANDALONE_ASSETS);
     command.args(["web/js/standalone/standalone.js", "--inject:web/js/standalone/globals.js"]);
     // An offline file never loads these scripts. No other script may import one of them statically.
+    // A pattern keeps the import as it is written, whereas a path would depend on the output folder.
     let unused = ["story/editor", "export/exports"];
-    command.args(unused.map(|name| format!("--external:./web/js/{name}.js")));
+    command.args(unused.map(|name| format!("--external:*/{name}.js")));
     tools::run(command.arg("--format=esm"))?;
     let read = |file: PathBuf| fs::read_to_string(&file).context(file.display().to_string());
     fs::write(out.join("template.txt"), read(crate::root().join("web/standalone.html"))?)?;
