@@ -255,7 +255,7 @@ impl ExternalConsistency {
     pub fn begin(&mut self, id: OpId, snapshot: bool) {
         self.open.retain(|open| open.id.client != id.client);
         self.open.push(OpenTransaction { id, snapshot, before: self.last });
-        debug_assert!(self.open.len() <= usize::from(u8::MAX), "a client has one at a time");
+        assert!(self.open.len() <= usize::from(u8::MAX), "a client has one at a time");
     }
 
     /// Records the end of a transaction, with its timestamp if it committed. Returns an explanation

@@ -175,12 +175,17 @@ fn the_libraries_use_no_impure_api() {
 }
 
 #[test]
-fn the_diagrams_have_no_debug_assertion_that_their_profile_would_skip() {
-    let folders = ["diagrams", "drawing/diagram-kit", "drawing/store-kit"];
-    let folders = folders.map(|folder| root().join("crates").join(folder));
-    for file in folders.iter().flat_map(|folder| files(folder, &["rs"])) {
-        let text = read(&file).replace("figure::debug_assert_ok", "");
-        assert!(!text.contains("debug_assert"), "{}", file.display());
+fn a_package_has_debug_assertions_exactly_if_its_profile_checks_them() {
+    let workspace = read(&root().join("Cargo.toml"));
+    for package in packages() {
+        let name = text(&package["name"]);
+        let folder = PathBuf::from(text(&package["manifest_path"])).with_file_name("src");
+        let has_assertion =
+            |file: &PathBuf| read(file).replace("debug_assert_ok", "").contains("debug_assert");
+        let is_checked = workspace.lines().any(|line| {
+            line.starts_with(&format!("{name} = ")) && line.contains("debug-assertions = true")
+        });
+        assert_eq!(files(&folder, &["rs"]).iter().any(has_assertion), is_checked, "{name}");
     }
 }
 

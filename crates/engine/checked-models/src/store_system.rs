@@ -160,7 +160,7 @@ impl<S: Server> StoreSystem<S> {
             Some((Outcome::Written, session)) => (NEW_VALUE, session),
             Some((Outcome::Refused | Outcome::Unknown, _)) | None => return,
         };
-        debug_assert!(client.result.is_none(), "a client is answered once");
+        assert!(client.result.is_none(), "a client is answered once");
         client.result = Some(result);
         client.session.merge(session);
         if !self.guarantee.constrains_later_reads(me == WRITER) {
