@@ -1,6 +1,6 @@
 //! Replays the link corpus. tests/compatibility/README.md explains what to do when this test fails.
 
-use figure::image;
+use figure::{Figure, image};
 use params::Link;
 use serde_json::json;
 use sha2::{Digest, Sha256};
@@ -59,17 +59,17 @@ fn link_of(line: &str) -> &str {
     line.split('\t').next().unwrap_or_default()
 }
 
-/// Returns the line that the current code gives in place of a recorded line, if it opens `opened`.
-/// Also returns the link that Share then writes.
-fn replayed(recorded: &str, opened: &Link) -> (String, String) {
-    let link = link_of(recorded);
-    let mut figure = lab::open::entry(&opened.diagram).expect(link).open(opened);
-    // Only the verdicts of these two diagrams depend on auxiliary runs, which are slow.
-    if ["frontier", "pacelc"].contains(&figure.entry().id) {
-        image::run_to_end(&mut figure);
-    }
+/// Returns the figure of a link at the end of its run, without its auxiliary runs.
+fn main_run(link: &Link) -> Figure {
+    let mut figure = lab::open::entry(&link.diagram).expect("a diagram").open(link);
     while figure.work(image::SLICE) {}
     figure.seek(figure.end());
+    figure
+}
+
+/// Returns the line that a figure gives in place of a recorded line.
+fn line_of(figure: &Figure, recorded: &str) -> String {
+    let link = link_of(recorded);
     let report = figure.report();
     let verdicts = report.verdicts.iter().map(|verdict| {
         // Releases up to 0.9.0 recorded `holds` for a property that the run has not tested.
@@ -79,13 +79,34 @@ fn replayed(recorded: &str, opened: &Link) -> (String, String) {
     });
     let fingerprint = figure.fingerprint().expect("a complete run");
     let line = format!("{link}\t{fingerprint}\t{}", verdicts.collect::<Vec<_>>().join(" "));
-    let shared = figure.permalink(false).to_string();
     // The fingerprint does not cover a puzzle's painting, so a puzzle's line also has the metrics.
     if recorded.split('\t').count() < 4 {
-        return (line, shared);
+        return line;
     }
     let metrics = report.metrics.iter().map(|it| format!("{}={}", it.id, json!(it.amount)));
-    (format!("{line}\t{}", metrics.collect::<Vec<_>>().join(" ")), shared)
+    format!("{line}\t{}", metrics.collect::<Vec<_>>().join(" "))
+}
+
+/// Replays a recorded line, and the link that Share then writes. Describes the first difference.
+fn difference(recorded: &str) -> Option<String> {
+    let stored = Link::parse_stored(link_of(recorded)).0;
+    let mut figure = main_run(&stored);
+    let shared = figure.permalink(false).to_string();
+    let reopened = Link::parse(&shared).0;
+    // The auxiliary runs follow from the full link, so they need not be computed twice.
+    let identity = |run: &Figure| format!("{} {}", run.link(false), line_of(run, recorded));
+    if reopened != stored {
+        let (now, again) = (identity(&figure), identity(&main_run(&reopened)));
+        if now != again {
+            return Some(format!("now:      {now}\nshared:   {shared}\nits run:  {again}"));
+        }
+    }
+    // Only the verdicts of these two diagrams depend on auxiliary runs, which are slow.
+    if ["frontier", "pacelc"].contains(&figure.entry().id) {
+        image::run_to_end(&mut figure);
+    }
+    let now = line_of(&figure, recorded);
+    (!matches(recorded, &now)).then(|| format!("recorded: {recorded}\nnow:      {now}"))
 }
 
 /// A line matches if it has the recorded fingerprint, verdicts and metrics. It may have more of them.
@@ -112,20 +133,8 @@ fn replay(wanted: impl Fn(&str) -> bool) {
             |line: &&&str| sampling::includes_diagram(&Link::parse(link_of(line)).0.diagram);
         for recorded in lines.iter().filter(is_selected) {
             scope.spawn(|_| {
-                let stored = Link::parse_stored(link_of(recorded)).0;
-                let (now, shared) = replayed(recorded, &stored);
-                let again = match Link::parse(&shared).0 {
-                    link if link == stored => now.clone(),
-                    link => replayed(recorded, &link).0,
-                };
-                let report = if !matches(recorded, &now) {
-                    format!("recorded: {}\nnow:      {now}", *recorded)
-                } else if again != now {
-                    format!("recorded: {}\nshared:   {shared}\nits run:  {again}", *recorded)
-                } else {
-                    return;
-                };
-                changed.lock().expect("no thread panicked").push(report);
+                let report = difference(recorded);
+                changed.lock().expect("no thread panicked").extend(report);
             });
         }
     });

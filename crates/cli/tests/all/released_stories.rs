@@ -4,6 +4,7 @@ use crate::call::{Output, call, folder, root, upgraded_story, with_version_1};
 use catalogue::ENTRIES;
 use content::lessons;
 use content::story::{self, ProblemKind};
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;
 use std::sync::Mutex;
@@ -28,8 +29,13 @@ const FOLDERS: [(&str, &[&str]); 8] = [
 ];
 
 /// Returns each story in the recorded files of a kind, with the name of its file. Other tests play
-/// `content/`, so a story that is still there word for word is left out.
-fn recorded_stories(release: &str, kind: &str) -> Vec<(String, story::Story)> {
+/// `content/`, so a story that is still there word for word is left out. So is a story whose version
+/// and text are among those `seen` in earlier releases.
+fn recorded_stories(
+    release: &str,
+    kind: &str,
+    seen: &mut BTreeSet<(Option<String>, String)>,
+) -> Vec<(String, story::Story)> {
     let mut stories = Vec::new();
     let folder = root().join(format!("tests/compatibility/files-{release}/{kind}"));
     let files = fs::read_dir(folder).expect(kind).map(|file| file.expect("a file"));
@@ -38,12 +44,14 @@ fn recorded_stories(release: &str, kind: &str) -> Vec<(String, story::Story)> {
         let text = fs::read_to_string(file.path()).expect(&name).replace(UNTESTED_CLAIM, "");
         let current = root().join("content").join(kind).join(file.file_name());
         let current = fs::read_to_string(current).unwrap_or_default();
+        let version = text.lines().find(|line| line.starts_with("version")).map(str::to_owned);
         let sources = text.split("[[examples]]").skip(1);
         for (story, source) in
             story::parse(&with_version_1(&text)).expect(&name).into_iter().zip(sources)
         {
             // The tasks of a lesson follow its last example.
-            if !current.contains(source.split("[[tasks]]").next().unwrap_or(source)) {
+            let source = source.split("[[tasks]]").next().unwrap_or(source);
+            if !current.contains(source) && seen.insert((version.clone(), source.to_owned())) {
                 stories.push((name.clone(), story));
             }
         }
@@ -60,9 +68,10 @@ fn the_recorded_story_lesson_and_incident_files_are_valid() {
         let found = problems.iter().filter(|problem| problem.kind == ProblemKind::Error);
         errors.lock().expect("no panic").extend(found.map(|problem| format!("{name}:{problem}")));
     };
+    let mut seen = BTreeSet::new();
     rayon_core::scope(|scope| {
         for (release, kinds) in FOLDERS {
-            for story in kinds.iter().flat_map(|kind| recorded_stories(release, kind)) {
+            for story in kinds.iter().flat_map(|kind| recorded_stories(release, kind, &mut seen)) {
                 if sampling::includes_diagram(
                     &params::Link::parse(&story.1.steps[0].link).0.diagram,
                 ) {
