@@ -145,6 +145,7 @@ struct MinimalQuorums {
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let mut nodes = Nodes::default();
     let reads = nodes.parse(&args.reads_from).map_err(|error| anyhow!("EXPR, {error}"))?;
+    let step = Step::start("Analysing the quorums");
     let too_large = || anyhow!("the system is too large: it has more than 25,000 quorums");
     let smallest_with = |writes: &QuorumSystem| {
         QuorumSystem::smallest_intersection(&reads, writes).ok_or_else(too_large)
@@ -162,6 +163,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         writes: writes.minimal_quorums().ok_or_else(too_large)?,
     };
     let mut analysis = analyse(args, &nodes, &system)?;
+    drop(step);
     analysis.meeting = [smallest.read, smallest.write].map(|set| nodes.names_of(set));
     analysis.intersection = nodes.names_of(smallest.intersection());
     if args.json {
@@ -174,7 +176,6 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
 
 /// Computes all fields except `intersection` and `meeting`, which the caller fills in.
 fn analyse(args: &Args, nodes: &Nodes, system: &MinimalQuorums) -> Result<Analysis> {
-    let _step = Step::start("Analysing the quorums");
     let read_share = args.reads;
     let all_nodes = NodeSet::first(nodes.names.len());
     let availability_of = |quorums| {

@@ -136,11 +136,20 @@ impl QuorumSystem {
     /// are too many quorums to compare.
     #[must_use]
     pub fn smallest_intersection(reads: &Self, writes: &Self) -> Option<QuorumPair> {
+        let nodes = reads.nodes().union(writes.nodes()).len();
         let (reads, writes) = (reads.minimal_quorums()?, writes.minimal_quorums()?);
-        let pairs = reads
-            .iter()
-            .flat_map(|&read| writes.iter().map(move |&write| QuorumPair { read, write }));
-        pairs.min_by_key(|pair| pair.intersection().len())
+        let smallest_write = writes.iter().map(|write| write.len()).min()?;
+        let shared = |pair: &QuorumPair| pair.intersection().len();
+        let mut best: Option<QuorumPair> = None;
+        for read in reads {
+            // Two sets share at least the nodes that would not fit side by side.
+            let least = (read.len() + smallest_write).saturating_sub(nodes);
+            if best.as_ref().is_none_or(|best| least < shared(best)) {
+                let pairs = writes.iter().map(|&write| QuorumPair { read, write });
+                best = best.into_iter().chain(pairs).min_by_key(shared);
+            }
+        }
+        best
     }
 }
 

@@ -114,6 +114,26 @@ fn sizes_are_those_of_the_papers() {
 }
 
 #[test]
+fn the_smallest_intersection_is_the_first_smallest_of_all_pairs() {
+    let systems = [
+        QuorumSystem::majority(9),
+        QuorumSystem::at_least(7, 9),
+        QuorumSystem::at_least(2, 4),
+        QuorumSystem::grid(3, 3),
+        QuorumSystem::hierarchy(3, 3),
+        QuorumSystem::votes(6, &[1, 4, 1, 3, 1, 1]),
+        QuorumSystem::votes(9, &[1, 1, 1, 1, 2, 5]),
+    ];
+    for (reads, writes) in systems.iter().flat_map(|a| systems.iter().map(move |b| (a, b))) {
+        let [all_reads, all_writes] = [reads, writes].map(|it| it.minimal_quorums().expect("few"));
+        let pairs = all_reads.iter().flat_map(|a| all_writes.iter().map(move |b| (*a, *b)));
+        let found =
+            QuorumSystem::smallest_intersection(reads, writes).map(|it| (it.read, it.write));
+        assert_eq!(found, pairs.min_by_key(|(a, b)| a.intersection(*b).len()));
+    }
+}
+
+#[test]
 fn disjoint_quorums_are_found() {
     let (reads, writes) = (QuorumSystem::at_least(2, 5), QuorumSystem::at_least(3, 5));
     let pair = QuorumSystem::smallest_intersection(&reads, &writes).expect("few");
