@@ -77,7 +77,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let thread_count = args.threads.map_or(ONE_THREAD_PER_CORE, usize::from);
     let pool = rayon_core::ThreadPoolBuilder::new().num_threads(thread_count);
     let interrupt = Interrupt::install()?;
-    pool.build()?.install(|| search(&mut exploration, &interrupt));
+    pool.build()?.install(|| search(&mut exploration, args.budget, &interrupt));
     let report = exploration.report().with_links(catalogue::counterexample_link);
     let seconds = start.elapsed().as_secs_f64();
     if args.json {
@@ -98,19 +98,19 @@ fn run_in_parallel(jobs: Vec<Job<'_>>) {
     rayon_core::scope_fifo(|scope| jobs.into_iter().for_each(|job| scope.spawn_fifo(|_| job())));
 }
 
-/// Runs the search until it ends or is interrupted. The size of the rest is not known in advance.
-fn search(exploration: &mut Exploration, interrupt: &Interrupt) {
+/// Runs the search until it ends or is interrupted. Only the budget bounds the rest.
+fn search(exploration: &mut Exploration, budget: u32, interrupt: &Interrupt) {
     let step = Step::start("Exploring");
     while exploration.work_on(BATCH_SIZE, &run_in_parallel) == Progress::Working
         && !interrupt.is_requested()
     {
         let stats = exploration.stats();
+        step.budget(stats.executions.max(stats.states.into()) as f64 / f64::from(budget));
         // Only a model with synchronous rounds counts executions.
         step.describe(if stats.executions > 0 {
             format!("Explored {} executions", stats.executions)
         } else {
-            let (states, depth, queued) = (stats.states, stats.depth, stats.frontier);
-            format!("Explored {states} states to depth {depth}, with {queued} queued")
+            format!("Explored {} states to depth {}", stats.states, stats.depth)
         });
     }
 }

@@ -83,7 +83,9 @@ impl Policy {
     /// The link is refused.
     pub fn complete(&self, figure: &mut Figure, view: usize) -> Result<Vec<Warning>> {
         simulate(figure, || false);
-        let _step = Step::start("Simulating the runs of the charts");
+        if !figure.entry().is_sketch(view) {
+            simulate_auxiliary_runs(figure);
+        }
         let mut warnings = Vec::from_iter(image::run_for_view(figure, view));
         warnings.extend(figure.take_warnings());
         self.report(&warnings)?;
@@ -111,6 +113,28 @@ fn simulate(figure: &mut Figure, is_interrupted: impl Fn() -> bool) {
         } else {
             step.turn_to("Checking the run");
         }
+    }
+}
+
+/// Computes the auxiliary runs. Only a diagram with many of them divides them into work items.
+fn simulate_auxiliary_runs(figure: &mut Figure) {
+    let (step, mut all) = (Step::start("Simulating the runs of the charts"), 0);
+    while figure.work_auxiliary(image::SLICE) {
+        let pending = figure.work_items().map_or(0, |it| it.next_pending(usize::MAX).len());
+        if pending > 0 {
+            all = pending.max(all);
+            step.count(all - pending, all);
+        }
+    }
+}
+
+/// Computes the sampled runs of the view "Many runs".
+pub fn sample_curves(figure: &mut Figure) {
+    let (step, entry) = (Step::start("Simulating many runs"), figure.entry());
+    let Some(curves) = figure.curves() else { return };
+    let all = curves.queued();
+    while curves.compute_next(entry) {
+        step.count(all - curves.queued(), all);
     }
 }
 

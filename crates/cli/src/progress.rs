@@ -78,8 +78,12 @@ enum Rest {
     Items(usize, usize),
     /// The finished share of the work.
     Share(f64),
+    /// The used share of a budget. The step may end before its budget does.
+    Budget(f64),
     /// The step ends after this time at the latest.
     Limit(Duration),
+    /// Another process shows the progress.
+    Hidden,
 }
 
 struct Status {
@@ -92,18 +96,22 @@ struct Status {
 
 impl Status {
     fn line(&self, elapsed: Duration) -> String {
-        let estimate = |share: f64| match share {
-            // The first items say little about the rest.
-            0.01..1.0 => format!(", about {} left", rough(elapsed.mul_f64(1.0 / share - 1.0))),
-            _ => String::new(),
+        // The first items say little about the rest.
+        let time_left = |share: f64| {
+            (0.01..1.0).contains(&share).then(|| rough(elapsed.mul_f64(1.0 / share - 1.0)))
         };
+        let estimate = |share| time_left(share).map_or_default(|it| format!(", about {it} left"));
+        let so_far = || format!("{} so far", rough(elapsed));
         let rest = match self.rest {
-            _ if self.activity.is_empty() => return String::new(),
-            Rest::Unknown => format!("{} so far", rough(elapsed)),
+            Rest::Hidden => return String::new(),
+            Rest::Unknown => so_far(),
             Rest::Items(done, all) => {
                 format!("{done} of {all}{}", estimate(done as f64 / all as f64))
             }
             Rest::Share(share) => format!("{:.0} %{}", share * 100.0, estimate(share)),
+            Rest::Budget(share) => {
+                time_left(share).map_or_else(so_far, |it| format!("up to about {it} left"))
+            }
             Rest::Limit(limit) => format!("at most {} left", rough(limit.saturating_sub(elapsed))),
         };
         format!("{}: {rest}", self.activity)
@@ -122,7 +130,7 @@ fn rough(time: Duration) -> String {
 pub struct Step(usize);
 
 impl Step {
-    /// Starts a step with an activity such as "Drawing the pictures". An empty one hides the line.
+    /// Starts a step with an activity such as "Drawing the pictures".
     pub fn start(activity: &str) -> Self {
         LazyLock::force(&IS_SHOWN);
         let (activity, start) = (activity.to_owned(), Instant::now());
@@ -136,6 +144,13 @@ impl Step {
     pub fn limited(activity: &str, limit: Duration) -> Self {
         let step = Self::start(activity);
         step.change(|status| status.rest = Rest::Limit(limit));
+        step
+    }
+
+    /// Hides the line while a child process shows its own.
+    pub fn hidden() -> Self {
+        let step = Self::start("");
+        step.change(|status| status.rest = Rest::Hidden);
         step
     }
 
@@ -177,6 +192,11 @@ impl Step {
         self.change(|status| status.rest = Rest::Share(share));
     }
 
+    /// Records the used share of a budget that ends the step at the latest, from 0 to 1.
+    pub fn budget(&self, share: f64) {
+        self.change(|status| status.rest = Rest::Budget(share));
+    }
+
     fn change(&self, change: impl FnOnce(&mut Status)) {
         display().steps.get_mut(self.0).map(change);
     }
@@ -208,6 +228,9 @@ mod tests {
             (Rest::Items(400, 400), 3, "Drawing: 400 of 400"),
             (Rest::Items(0, 0), 3, "Drawing: 0 of 0"),
             (Rest::Share(0.25), 60, "Drawing: 25 %, about 3 min left"),
+            (Rest::Budget(0.25), 3, "Drawing: up to about 9 s left"),
+            (Rest::Budget(0.001), 3, "Drawing: 3 s so far"),
+            (Rest::Hidden, 3, ""),
             (Rest::Limit(Duration::from_secs(10)), 3, "Drawing: at most 7 s left"),
             (Rest::Limit(Duration::from_secs(10)), 11, "Drawing: at most 0 s left"),
         ] {

@@ -135,6 +135,9 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
             bail!("{reason}");
         }
         let Some(format) = format else { return args.animation(figure, &options, &mut rasterizer) };
+        if figure.entry().is_many_runs(view) {
+            open::sample_curves(&mut figure);
+        }
         let outcome = || figure.cycle(view).time_after(u32::MAX);
         let time = args
             .outcome

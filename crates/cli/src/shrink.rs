@@ -4,7 +4,7 @@ use crate::interrupt::Interrupt;
 use crate::progress::Step;
 use crate::{ExitStatus, open, terminal};
 use anyhow::Result;
-use lab::shrink::Shrinker;
+use lab::shrink::{Shrinker, Size};
 use std::io::Write;
 
 /// Reduce a run that violates a property to a minimal counterexample
@@ -45,6 +45,8 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let mut is_finished = false;
     while !is_finished && !interrupt.is_requested() {
         is_finished = !shrinker.work();
+        let [_, Size { faults, interventions, .. }] = shrinker.sizes();
+        step.describe(format!("Shrinking (fault types: {faults}, interventions: {interventions})"));
     }
     drop(step);
     writeln!(out, "{}", shrinker.link())?;

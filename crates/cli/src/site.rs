@@ -89,9 +89,9 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let warn = |message: &str| terminal::print_stderr(&format!("note: {message}\n"));
     let images = only.map_or(site::Selection::All, site::Selection::Only);
     let step = Step::start("Writing the pages");
-    let progress = |activity: &str, done, all| {
+    let progress = |activity: &str, items| {
         step.turn_to(activity);
-        if all > 0 {
+        if let Some((done, all)) = items {
             step.count(done, all);
         }
     };
@@ -126,8 +126,7 @@ fn translate(dir: &Path, options: site::Options<'_>, language: &Language) -> Res
     if let site::Selection::Only(id) = options.images {
         command.arg(format!("--only={id}"));
     }
-    // The child shows its own progress.
-    let _hidden = Step::start("");
+    let _hidden = Step::hidden();
     let status = command.arg("--").arg(dir).status().with_context(failure)?;
     ensure!(status.success(), failure());
     Ok(())

@@ -29,6 +29,9 @@ use scene::tokens;
 use std::path::Path;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
+/// Receives an activity. If its items are counted, also receives the numbers of finished and of all items.
+type Progress<'a> = &'a (dyn Fn(&str, Option<(usize, usize)>) + Sync);
+
 /// The settings of a site build.
 #[derive(Clone, Copy)]
 pub struct Options<'a> {
@@ -38,8 +41,8 @@ pub struct Options<'a> {
     pub images: Selection<'a>,
     /// Receives each warning about a run, for example that an event limit ended it early.
     pub warn: &'a (dyn Fn(&str) + Sync),
-    /// Receives the current activity, and the numbers of its finished items and of all its items.
-    pub progress: &'a (dyn Fn(&str, usize, usize) + Sync),
+    /// Receives the progress of the build.
+    pub progress: Progress<'a>,
     /// Calls [`build_translation`] with its arguments, in a new process.
     pub translate: fn(&Path, Options<'_>, &Language) -> Result<()>,
 }
@@ -122,7 +125,7 @@ struct Builder<'a> {
     folder: &'a dyn Folder,
     images: Selection<'a>,
     warn: &'a (dyn Fn(&str) + Sync),
-    progress: &'a (dyn Fn(&str, usize, usize) + Sync),
+    progress: Progress<'a>,
     site: Site<'a>,
 }
 
@@ -138,13 +141,7 @@ impl<'a> Builder<'a> {
 
     fn quick(folder: &'a dyn Folder, language: Option<&'static Language>) -> Result<Self> {
         let site = Site::new(None, Assets::placeholder(), language)?;
-        Ok(Self {
-            folder,
-            images: Selection::Nothing,
-            warn: &|_| {},
-            progress: &|_, _, _| {},
-            site,
-        })
+        Ok(Self { folder, images: Selection::Nothing, warn: &|_| {}, progress: &|_, _| {}, site })
     }
 
     /// Calls `work` for each item on all cores. Returns the error of the first item that failed.
@@ -160,11 +157,12 @@ impl<'a> Builder<'a> {
             for (item, result) in items.iter().zip(&mut results) {
                 scope.spawn(|_| {
                     *result = work(item);
-                    progress(activity, done.fetch_add(1, Ordering::Relaxed) + 1, items.len());
+                    let done = done.fetch_add(1, Ordering::Relaxed) + 1;
+                    progress(activity, Some((done, items.len())));
                 });
             }
         });
-        progress("Writing the pages", 0, 0);
+        progress("Writing the pages", None);
         results.into_iter().collect()
     }
 

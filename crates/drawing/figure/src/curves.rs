@@ -168,14 +168,24 @@ impl Curves {
         }
     }
 
+    /// Returns the number of runs that have not been handed out.
+    #[must_use]
+    pub fn queued(&self) -> usize {
+        self.queue.len()
+    }
+
+    /// Computes the most urgent pending run on this thread. Returns false if there is none.
+    pub fn compute_next(&mut self, entry: &crate::Entry) -> bool {
+        let mut runs = self.take_pending(1);
+        let Some(run) = runs.first_mut() else { return false };
+        entry.sample(run);
+        self.add_results(runs);
+        true
+    }
+
     /// Computes all pending runs on this thread.
     pub fn complete(&mut self, entry: &crate::Entry) {
-        loop {
-            let mut runs = self.take_pending(1);
-            let Some(run) = runs.first_mut() else { return };
-            entry.sample(run);
-            self.add_results(runs);
-        }
+        while self.compute_next(entry) {}
     }
 
     /// Returns true if a run at the present settings has exceeded the event limit of a sample.
