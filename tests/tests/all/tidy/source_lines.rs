@@ -6,7 +6,7 @@ use super::{files, read, root};
 use std::path::Path;
 
 /// The most source lines.
-const CAP: usize = 333_100;
+const CAP: usize = 333_200;
 
 /// The most lines by which the cap may exceed the count.
 const SLACK_MAX: usize = 4_000;
