@@ -136,3 +136,28 @@ fn paragraph(panel: &mut Scene, y: f32, text: &str, style: TextStyle) -> f32 {
     }
     baseline
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The tested draft has the card of only one diagram.
+    #[test]
+    #[ignore = "slow: cargo xtask test"]
+    fn every_diagram_has_a_card_with_a_sketch() {
+        for entry in ::catalogue::ENTRIES {
+            let (mut figure, _) = lab::open::link(entry.id).expect("a diagram");
+            while figure.work(figure::image::SLICE) {}
+            figure.seek(figure.representative_time());
+            let file = for_diagram(&mut figure).expect(entry.id);
+            let mut reader =
+                ::png::Decoder::new(std::io::Cursor::new(file)).read_info().expect("a PNG");
+            let mut bytes = vec![0; reader.output_buffer_size().expect("a small picture")];
+            let info = reader.next_frame(&mut bytes).expect("a picture");
+            assert_eq!((info.width, info.height), (SIZE.0.into(), SIZE.1.into()), "{}", entry.id);
+            let left = FIGURE_LEFT as usize * info.color_type.samples();
+            let is_plain = |row: &[u8]| row[left..] == bytes[left..info.line_size];
+            assert!(!bytes.chunks(info.line_size).all(is_plain), "{} has no sketch", entry.id);
+        }
+    }
+}

@@ -1,5 +1,6 @@
 //! The files in `content/incidents/` are complete, and each step agrees with its run.
 
+use crate::tours::has_picture;
 use catalogue::ENTRIES;
 use content::incidents::{self, Incident};
 use content::story::Story;
@@ -69,6 +70,7 @@ fn every_step_meets_its_expectations() {
     for incident in incidents::all() {
         for story in incident.stories() {
             let played = story.play(ENTRIES, |step| {
+                assert!(has_picture(step.figure, step.step.view.as_deref()), "{}", incident.id);
                 let verdicts = step.figure.report().verdicts;
                 for id in &incident.account.verdicts {
                     assert!(

@@ -3,9 +3,16 @@
 use content::lessons::Observed;
 use content::reference;
 use content::tours::{self, TourStep};
-use figure::image;
+use figure::{Figure, Frame, image};
 use machine::Time;
 use std::collections::BTreeSet;
+
+/// Returns true if the static image of a step has a label. The tested draft leaves most of them out.
+pub fn has_picture(figure: &mut Figure, view: Option<&str>) -> bool {
+    let view = figure.entry().view_index(view).unwrap_or_default();
+    let frame = Frame { width: 640.0, height: 440.0, view, zoom: 1.0 };
+    image::render_svg(figure, frame, svg::Coloring::Auto).contains("<text")
+}
 
 #[test]
 fn a_tour_has_six_to_ten_steps_and_every_id_is_unique() {
@@ -60,6 +67,8 @@ fn every_step_agrees_with_its_run() {
         let unknown_view = figure.entry().view_index(step.view.as_deref()).err();
         let messages = failures.chain(unknown_view.map(|warning| warning.message));
         problems.extend(messages.map(|message| format!("{id}: {message}")));
+        figure.seek(figure.representative_time());
+        assert!(has_picture(&mut figure, step.view.as_deref()), "{id}");
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
