@@ -129,7 +129,7 @@ fn a_reworded_message_is_a_warning_and_its_translation_is_kept() {
         ],
     );
     // A figure without controls has far fewer runs in which to look for the old wording.
-    project.write("src/preis.toml", &STORY.replace("language =", "controls = 'none'\nlanguage ="));
+    project.write("src/preis.toml", &STORY.replace("language =", "controls = []\nlanguage ="));
     assert_eq!(project.call("story check src/preis.toml --strict").status, 1);
     project.story("messages");
     let kept = [
